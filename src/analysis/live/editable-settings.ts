@@ -50,76 +50,7 @@ export function editableSettingsOf({ values, raw, legacy }: Resolved): EditableS
 
 function settingsIn(values: Resolved["values"], raw: Resolved["raw"]): EditableSetting[] {
   const inForce = new Map(values.map(({ path, value }) => [path, value]));
-  const keysAt = (...path: string[]) => {
-    const found = valueAt(raw, path);
-    return isMap(found) ? Object.keys(found) : [];
-  };
-  const places = keysAt("domains").map((name) => String(valueAt(raw, ["domains", name, "kind"])));
-  const apart = ["", "host", ...PLACES.filter((place) => places.includes(place))];
-
-  const ofCluster = (cluster: string): EditableSetting[] => {
-    const setting = (
-      label: string,
-      keys: readonly string[],
-      choices?: readonly string[],
-    ): EditableSetting => {
-      const path = pathText(["clusters", cluster, ...keys]);
-      const value = inForce.get(path) ?? "";
-      return {
-        heading: `Cluster ${cluster}`,
-        label,
-        path,
-        value,
-        choices: choices && [...new Set([...choices, value])],
-      };
-    };
-    const hosts = keysAt("clusters", cluster, "hosts")
-      .map((group) =>
-        setting(group === "host" ? "number of hosts" : `${group}: number of hosts`, [
-          "hosts",
-          group,
-          "count",
-        ]),
-      )
-      .filter(({ value }) => value !== "");
-    const groups = keysAt("clusters", cluster, "instances");
-    if (groups.length === 0) return hosts;
-    const platform = ALL_PLATFORMS.find(({ name }) => name === setting("", ["platform"]).value);
-    const recovery = setting("recovery method", ["recovery"], Object.keys(platform?.recovery ?? {}));
-    if (platform?.name === "kubernetes") {
-      const labels = keysAt("clusters", cluster, "hosts").flatMap((group) =>
-        keysAt("clusters", cluster, "hosts", group, "labels"),
-      );
-      const isNested = keysAt("clusters", cluster, "hosts").some((group) =>
-        keysAt("clusters", cluster, "hosts", group).includes("instances"),
-      );
-      const topologies = [...apart, ...(isNested ? ["hypervisor"] : []), ...labels];
-      const ofWorkload = (group: string): EditableSetting[] => {
-        const at = (label: string, keys: readonly string[], choices?: readonly string[]): EditableSetting =>
-          setting(`${group}: ${label}`, ["instances", group, ...keys], choices);
-        const count = at("number of replicas", ["count"]);
-        const limits = keysAt("clusters", cluster, "instances", group, "disruptionBudget")
-          .filter((key) => BUDGET_LIMITS.includes(key))
-          .map((key) => at(`disruption budget (${key})`, ["disruptionBudget", key]));
-        // A menu cannot show a list of topology keys.
-        const isList = Array.isArray(valueAt(raw, ["clusters", cluster, "instances", group, "apart"]));
-        const rule = count.value === "1" || isList ? [] : [at("anti-affinity by", ["apart"], topologies)];
-        return [count, ...rule, ...limits, at("toleration of a lost node", ["tolerationSeconds"])];
-      };
-      return [...hosts, recovery, ...groups.flatMap(ofWorkload)];
-    }
-    return [
-      ...hosts,
-      setting("failover capacity (hosts)", ["spare"]),
-      recovery,
-      ...groups.flatMap((group) => {
-        const count = setting(`${group}: number of instances`, ["instances", group, "count"]);
-        const rule = setting(`${group}: anti-affinity by`, ["instances", group, "apart"], apart);
-        return count.value === "1" ? [count] : [count, rule];
-      }),
-    ];
-  };
-
+  const keysAt = keysIn(raw);
   const rates = values.flatMap(({ path, value }): EditableSetting[] => {
     const keys = parsePath(path);
     const [owner, failures, failure, key] = keys.slice(-4);
@@ -175,9 +106,84 @@ function settingsIn(values: Resolved["values"], raw: Resolved["raw"]): EditableS
   };
   return [
     layer,
-    ...keysAt("clusters").flatMap((cluster) => [...ofCluster(cluster), ...ofStorage(cluster)]),
+    ...keysAt("clusters").flatMap((cluster) => [
+      ...clusterSettings(cluster, inForce, raw),
+      ...ofStorage(cluster),
+    ]),
     ...links,
     ...data,
     ...rates,
   ];
+}
+
+/** Returns the settings of the hosts and instances of `cluster`. `inForce` has the values by path. */
+function clusterSettings(
+  cluster: string,
+  inForce: ReadonlyMap<string, string>,
+  raw: Resolved["raw"],
+): EditableSetting[] {
+  const keysAt = keysIn(raw);
+  const places = keysAt("domains").map((name) => String(valueAt(raw, ["domains", name, "kind"])));
+  const apart = ["", "host", ...PLACES.filter((place) => places.includes(place))];
+
+  const setting = (label: string, keys: readonly string[], choices?: readonly string[]): EditableSetting => {
+    const path = pathText(["clusters", cluster, ...keys]);
+    const value = inForce.get(path) ?? "";
+    return {
+      heading: `Cluster ${cluster}`,
+      label,
+      path,
+      value,
+      choices: choices && [...new Set([...choices, value])],
+    };
+  };
+  const hosts = keysAt("clusters", cluster, "hosts")
+    .map((group) =>
+      setting(group === "host" ? "number of hosts" : `${group}: number of hosts`, ["hosts", group, "count"]),
+    )
+    .filter(({ value }) => value !== "");
+  const groups = keysAt("clusters", cluster, "instances");
+  if (groups.length === 0) return hosts;
+  const platform = ALL_PLATFORMS.find(({ name }) => name === setting("", ["platform"]).value);
+  const recovery = setting("recovery method", ["recovery"], Object.keys(platform?.recovery ?? {}));
+  if (platform?.name === "kubernetes") {
+    const labels = keysAt("clusters", cluster, "hosts").flatMap((group) =>
+      keysAt("clusters", cluster, "hosts", group, "labels"),
+    );
+    const isNested = keysAt("clusters", cluster, "hosts").some((group) =>
+      keysAt("clusters", cluster, "hosts", group).includes("instances"),
+    );
+    const topologies = [...apart, ...(isNested ? ["hypervisor"] : []), ...labels];
+    const ofWorkload = (group: string): EditableSetting[] => {
+      const at = (label: string, keys: readonly string[], choices?: readonly string[]): EditableSetting =>
+        setting(`${group}: ${label}`, ["instances", group, ...keys], choices);
+      const count = at("number of replicas", ["count"]);
+      const limits = keysAt("clusters", cluster, "instances", group, "disruptionBudget")
+        .filter((key) => BUDGET_LIMITS.includes(key))
+        .map((key) => at(`disruption budget (${key})`, ["disruptionBudget", key]));
+      // A menu cannot show a list of topology keys.
+      const isList = Array.isArray(valueAt(raw, ["clusters", cluster, "instances", group, "apart"]));
+      const rule = count.value === "1" || isList ? [] : [at("anti-affinity by", ["apart"], topologies)];
+      return [count, ...rule, ...limits, at("toleration of a lost node", ["tolerationSeconds"])];
+    };
+    return [...hosts, recovery, ...groups.flatMap(ofWorkload)];
+  }
+  return [
+    ...hosts,
+    setting("failover capacity (hosts)", ["spare"]),
+    recovery,
+    ...groups.flatMap((group) => {
+      const count = setting(`${group}: number of instances`, ["instances", group, "count"]);
+      const rule = setting(`${group}: anti-affinity by`, ["instances", group, "apart"], apart);
+      return count.value === "1" ? [count] : [count, rule];
+    }),
+  ];
+}
+
+/** Returns a function that lists the keys of the map at a path in `raw`. */
+function keysIn(raw: Resolved["raw"]): (...path: string[]) => string[] {
+  return (...path) => {
+    const found = valueAt(raw, path);
+    return isMap(found) ? Object.keys(found) : [];
+  };
 }

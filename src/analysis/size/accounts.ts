@@ -169,21 +169,6 @@ function vmEntries(
     [...before].map(([name, amounts]) => minus(amounts, after.get(name) ?? {})).filter(({ vms }) => vms > 0),
   );
   appliances.data_bytes = Math.max(0, appliances.data_bytes - assumedBefore.data_bytes + assumed.data_bytes);
-  const idle = (
-    kind: ExportedKind,
-    item: string,
-    carried: readonly (keyof Amounts)[],
-    reason: string,
-    rest = "",
-  ): Entry[] => {
-    const all = amountsOf(exported?.[kind]);
-    if (kept(kind).length === 0) return [["left", item, "The scenario does not keep them.", all]];
-    const part = Object.fromEntries(carried.map((key) => [key, all[key]]));
-    return [
-      ["carried", item, reason, part],
-      ["left", `rest of ${item}`, rest, minus(all, part)],
-    ];
-  };
   const entries: Entry[] = [
     [
       "carried",
@@ -191,33 +176,7 @@ function vmEntries(
       "",
       minus(sumOf([...after.values(), ...kept("reduced").map(amountsOf)]), assumed),
     ],
-    ...idle(
-      "stopped",
-      "stopped VMs",
-      ["vms", "data_bytes"],
-      "Their data needs space.",
-      "They get no CPU or memory.",
-    ),
-    ...idle(
-      "templates",
-      "templates",
-      ["vms", "data_bytes"],
-      "Their data needs space.",
-      "They get no CPU or memory.",
-    ),
-    ...idle(
-      "placeholders",
-      "placeholders",
-      ["vms", "vcpus", "memory_bytes"],
-      "A disaster would start these VMs.",
-      "Their files hold no data.",
-    ),
-    ...idle(
-      "unsized",
-      "other VMs",
-      ACCOUNT_AMOUNTS,
-      "They lack a size or a cluster, and count only in the totals.",
-    ),
+    ...idleEntries(exported, (kind) => kept(kind).length > 0),
     ["left", "appliances", "They serve only VMware.", appliances],
     [
       "left",
@@ -259,5 +218,56 @@ function vmEntries(
     ["today", "total", "", source],
     ...entries,
     ["added", "growth", "", sumOf(growing, sized?.terms?.growth ?? 0)],
+  ];
+}
+
+/** Returns the entries of the exported VMs that are not simulated. */
+function idleEntries(
+  exported: Partial<Record<ExportedKind, ExportedTotal>> | undefined,
+  isKept: (kind: ExportedKind) => boolean,
+): Entry[] {
+  const idle = (
+    kind: ExportedKind,
+    item: string,
+    carried: readonly (keyof Amounts)[],
+    reason: string,
+    rest = "",
+  ): Entry[] => {
+    const all = amountsOf(exported?.[kind]);
+    if (!isKept(kind)) return [["left", item, "The scenario does not keep them.", all]];
+    const part = Object.fromEntries(carried.map((key) => [key, all[key]]));
+    return [
+      ["carried", item, reason, part],
+      ["left", `rest of ${item}`, rest, minus(all, part)],
+    ];
+  };
+  return [
+    ...idle(
+      "stopped",
+      "stopped VMs",
+      ["vms", "data_bytes"],
+      "Their data needs space.",
+      "They get no CPU or memory.",
+    ),
+    ...idle(
+      "templates",
+      "templates",
+      ["vms", "data_bytes"],
+      "Their data needs space.",
+      "They get no CPU or memory.",
+    ),
+    ...idle(
+      "placeholders",
+      "placeholders",
+      ["vms", "vcpus", "memory_bytes"],
+      "A disaster would start these VMs.",
+      "Their files hold no data.",
+    ),
+    ...idle(
+      "unsized",
+      "other VMs",
+      ACCOUNT_AMOUNTS,
+      "They lack a size or a cluster, and count only in the totals.",
+    ),
   ];
 }

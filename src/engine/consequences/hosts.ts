@@ -7,22 +7,12 @@ import { HOST_UP } from "../state/phases.ts";
 import { sharedReactions } from "./shared.ts";
 
 export function hostConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {
-  const { model, state, events } = context;
+  const { model, state } = context;
   const { failures, commonCauses, coldStarts, hosts, instances, detection, peerCheck } = mechanisms;
   const { disabledHosts, isolation, selfFencing, restart, storageLoss, lockTakeover } = mechanisms;
   const { hostEviction, links, volumes, demand, migrations, renewal, maintenance, proactive } = mechanisms;
   const { quorums, nesting, overload } = mechanisms;
   const { clusterChanged } = sharedReactions(context, mechanisms);
-
-  function connectionChanged(host: number): void {
-    hosts.refresh(host);
-    volumes.reachabilityChanged(host);
-    instances.refreshAllOn(host);
-    lockTakeover.hostChanged(host);
-    peerCheck.networkChanged(model.hosts[host].cluster);
-    disabledHosts.hostChanged(host);
-    clusterChanged(host);
-  }
 
   return {
     hostDegraded: (host, isSevere) => proactive.hostDegraded(host, isSevere),
@@ -35,48 +25,6 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
     hostLeftToResponders: (host) => restart.verdictWithheld(host),
     hostDisabled: (host) => disabledHosts.hostDisabled(host),
     cpuContended: (host) => overload.assessSoon(host),
-
-    effectBegan(host, effect) {
-      if (effect === "down") hosts.fault(host);
-      if (effect === "down" || effect === "slow") return;
-      state.beginEffect(host, effect);
-      connectionChanged(host);
-      if (state.isCutOff(host) && state.hostPhase[host] === HOST_UP) events.hostCutOff(host);
-      if (effect === "stall") {
-        storageLoss.hostStalled(host);
-        return;
-      }
-      migrations.hostCutOff(host);
-      if (effect === "unmanage" && !state.isolates(host, effect)) return;
-      if (state.hostPhase[host] !== HOST_UP) return;
-      const wasPrimary = detection.primaryOf(model.hosts[host].cluster) === host;
-      detection.hostCutOff(host);
-      isolation.hostCutOff(host, wasPrimary);
-      selfFencing.hostCutOff(host);
-    },
-
-    effectEnded(host, effect) {
-      if (effect === "down") {
-        // A host can fail to start when its power returns. `powerReturned` decides that at random. It must
-        // run before `hosts.repaired`, which would otherwise start the host.
-        failures.powerReturned(host);
-        hosts.repaired(host, true);
-      }
-      if (effect === "down" || effect === "slow") return;
-      state.endEffect(host, effect);
-      connectionChanged(host);
-      if (!state.isCutOff(host)) events.hostReconnected(host);
-      if (effect === "stall") storageLoss.hostRecovered(host);
-      else {
-        isolation.hostReconnected(host);
-        selfFencing.hostReconnected(host);
-        detection.hostReconnected(host);
-        hostEviction.hostReconnected(host);
-      }
-      if (state.hostPhase[host] !== HOST_UP) return;
-      proactive.hostReturned(host);
-      if (!maintenance.isBeingDrained(host)) restart.hostReturned(host);
-    },
 
     hostSlowed(host, pause) {
       links.hostSlowed(host);
@@ -136,6 +84,69 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
     hostEnabled(host) {
       restart.capacityFreed(model.hosts[host].cluster);
       clusterChanged(host);
+    },
+  };
+}
+
+/** Returns the reactions to a host's loss of power, network or storage, and to their return. */
+export function hostEffectConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {
+  const { model, state, events } = context;
+  const { failures, hosts, instances, detection, peerCheck, disabledHosts, isolation } = mechanisms;
+  const { selfFencing, restart, storageLoss, lockTakeover, hostEviction, volumes } = mechanisms;
+  const { migrations, maintenance, proactive } = mechanisms;
+  const { clusterChanged } = sharedReactions(context, mechanisms);
+
+  function connectionChanged(host: number): void {
+    hosts.refresh(host);
+    volumes.reachabilityChanged(host);
+    instances.refreshAllOn(host);
+    lockTakeover.hostChanged(host);
+    peerCheck.networkChanged(model.hosts[host].cluster);
+    disabledHosts.hostChanged(host);
+    clusterChanged(host);
+  }
+
+  return {
+    effectBegan(host, effect) {
+      if (effect === "down") hosts.fault(host);
+      if (effect === "down" || effect === "slow") return;
+      state.beginEffect(host, effect);
+      connectionChanged(host);
+      if (state.isCutOff(host) && state.hostPhase[host] === HOST_UP) events.hostCutOff(host);
+      if (effect === "stall") {
+        storageLoss.hostStalled(host);
+        return;
+      }
+      migrations.hostCutOff(host);
+      if (effect === "unmanage" && !state.isolates(host, effect)) return;
+      if (state.hostPhase[host] !== HOST_UP) return;
+      const wasPrimary = detection.primaryOf(model.hosts[host].cluster) === host;
+      detection.hostCutOff(host);
+      isolation.hostCutOff(host, wasPrimary);
+      selfFencing.hostCutOff(host);
+    },
+
+    effectEnded(host, effect) {
+      if (effect === "down") {
+        // A host can fail to start when its power returns. `powerReturned` decides that at random. It must
+        // run before `hosts.repaired`, which would otherwise start the host.
+        failures.powerReturned(host);
+        hosts.repaired(host, true);
+      }
+      if (effect === "down" || effect === "slow") return;
+      state.endEffect(host, effect);
+      connectionChanged(host);
+      if (!state.isCutOff(host)) events.hostReconnected(host);
+      if (effect === "stall") storageLoss.hostRecovered(host);
+      else {
+        isolation.hostReconnected(host);
+        selfFencing.hostReconnected(host);
+        detection.hostReconnected(host);
+        hostEviction.hostReconnected(host);
+      }
+      if (state.hostPhase[host] !== HOST_UP) return;
+      proactive.hostReturned(host);
+      if (!maintenance.isBeingDrained(host)) restart.hostReturned(host);
     },
   };
 }

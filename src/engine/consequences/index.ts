@@ -4,17 +4,18 @@ import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 import { changeConsequences } from "./changes.ts";
 import { clusterConsequences } from "./clusters.ts";
 import { failureConsequences } from "./failures.ts";
-import { hostConsequences } from "./hosts.ts";
+import { hostConsequences, hostEffectConsequences } from "./hosts.ts";
 import { instanceConsequences } from "./instances.ts";
 import { kubernetesConsequences } from "./kubernetes.ts";
 import { siteConsequences } from "./sites.ts";
 import { storageConsequences } from "./storage.ts";
 
-/** Each event belongs to one of the first six subjects. Pods and sites add their reactions afterward. */
+/** Each event belongs to one of the first seven subjects. Pods and sites add their reactions afterward. */
 export function consequences(context: Context, mechanisms: Mechanisms): EventHandlers[] {
   return [
     failureConsequences,
     hostConsequences,
+    hostEffectConsequences,
     instanceConsequences,
     storageConsequences,
     changeConsequences,

@@ -19,7 +19,13 @@ export function kubernetesConsequences(context: Context, mechanisms: Mechanisms)
   const ofNodes = nodeConsequences(context, mechanisms, monitor);
   return kubernetes === undefined
     ? [ofNodes]
-    : [ofNodes, podConsequences(context, mechanisms, kubernetes), needConsequences(context, kubernetes)];
+    : [
+        ofNodes,
+        nodeHealthConsequences(context, mechanisms, kubernetes),
+        drainConsequences(context, mechanisms, kubernetes),
+        podConsequences(context, mechanisms, kubernetes),
+        needConsequences(context, kubernetes),
+      ];
 }
 
 function nodeConsequences(
@@ -55,36 +61,19 @@ function nodeConsequences(
   };
 }
 
-function podConsequences(
-  { model, state, parts, engine, events }: Context,
-  { instances, renewal, demand, restart, failures, maintenance, rollingStages, degradation }: Mechanisms,
-  {
-    pods,
-    replicas,
-    attachments,
-    scheduler,
-    kubelets,
-    workloads,
-    updates,
-    evictions,
-    drains,
-    plannedDrains,
-    nodeResponders,
-    machineHealth,
-    kubectl,
-  }: PodMechanisms,
+/** Returns the listeners through which pods react to the loss and return of their nodes. */
+function nodeHealthConsequences(
+  { model, state }: Context,
+  { instances }: Mechanisms,
+  kubernetes: PodMechanisms,
 ): EventHandlers {
-  const isNode = Uint8Array.from(model.hosts, ({ cluster }) => (model.clusters[cluster].kubernetes ? 1 : 0));
-  const isReplica = Uint8Array.from(model.instances, ({ group }) => (model.groups[group].workload ? 1 : 0));
+  const { pods, replicas, attachments, scheduler, kubelets, evictions } = kubernetes;
+  const { plannedDrains, nodeResponders, machineHealth, kubectl } = kubernetes;
+  const isNode = nodeFlagsOf(model);
   const forNodes =
     (handler: (node: number) => void) =>
     (host: number): void => {
       if (isNode[host] === 1) handler(host);
-    };
-  const forReplicas =
-    (handler: (replica: number) => void) =>
-    (instance: number): void => {
-      if (isReplica[instance] === 1) handler(instance);
     };
   const wakeScheduler = (node: number): void => scheduler.wake(model.hosts[node].cluster);
 
@@ -105,20 +94,6 @@ function podConsequences(
     // A terminating pod does not rejoin its Service.
     for (const replica of state.instancesOn(node))
       if (isUnready === 1 || pods.isTerminating[replicas.podOf(replica)] !== 1) instances.refresh(replica);
-  }
-
-  function cordonChanged(node: number): void {
-    drains.cordonChanged(node);
-    machineHealth.cordonChanged(node);
-    wakeScheduler(node);
-  }
-
-  /** Announces what a replica waits for if its old pod cannot terminate on the unreachable `node`. */
-  function awaitTermination(replica: number, node: number): void {
-    const isHeld = pods.workloadOf(replica).kind === "StatefulSet" || attachments.isHeldByOldPod(replica);
-    if (!isHeld || state.available[replica] === 1) return;
-    events.terminationAwaited(replica, node);
-    if (nodeResponders.areAwaited(node) && state.phase[replica] === LOST) events.operatorCalled(replica);
   }
 
   return {
@@ -174,8 +149,28 @@ function podConsequences(
       attachments.nodeChanged(node);
       wakeScheduler(node);
     },
+  };
+}
 
-    maintenanceBegan: forNodes((node) => plannedDrains.begin(node)),
+/** Returns the listeners for the drains of nodes and the replacement of their VMs. */
+function drainConsequences(
+  { model, state, parts, events }: Context,
+  { restart, failures, maintenance, rollingStages }: Mechanisms,
+  { scheduler, drains, plannedDrains, machineHealth }: PodMechanisms,
+): EventHandlers {
+  const isNode = nodeFlagsOf(model);
+
+  function cordonChanged(node: number): void {
+    drains.cordonChanged(node);
+    machineHealth.cordonChanged(node);
+    scheduler.wake(model.hosts[node].cluster);
+  }
+
+  return {
+    maintenanceBegan(host) {
+      if (isNode[host] === 1) plannedDrains.begin(host);
+    },
+
     cordonChanged,
 
     maintenanceEnded(host) {
@@ -199,7 +194,33 @@ function podConsequences(
       failures.clear(parts.firstInstance + vm);
       events.instanceDiskLost(vm);
     },
+  };
+}
 
+/** Returns the listeners for the life cycle of a pod. */
+function podConsequences(
+  { model, state, parts, engine, events }: Context,
+  { instances, renewal, demand, degradation }: Mechanisms,
+  kubernetes: PodMechanisms,
+): EventHandlers {
+  const { pods, replicas, attachments, scheduler, kubelets, workloads } = kubernetes;
+  const { updates, evictions, drains, nodeResponders, machineHealth } = kubernetes;
+  const isReplica = Uint8Array.from(model.instances, ({ group }) => (model.groups[group].workload ? 1 : 0));
+  const forReplicas =
+    (handler: (replica: number) => void) =>
+    (instance: number): void => {
+      if (isReplica[instance] === 1) handler(instance);
+    };
+
+  /** Announces what a replica waits for if its old pod cannot terminate on the unreachable `node`. */
+  function awaitTermination(replica: number, node: number): void {
+    const isHeld = pods.workloadOf(replica).kind === "StatefulSet" || attachments.isHeldByOldPod(replica);
+    if (!isHeld || state.available[replica] === 1) return;
+    events.terminationAwaited(replica, node);
+    if (nodeResponders.areAwaited(node) && state.phase[replica] === LOST) events.operatorCalled(replica);
+  }
+
+  return {
     podBound(pod) {
       const replica = replicaOf(pod);
       attachments.podsChanged(replica);
@@ -238,7 +259,7 @@ function podConsequences(
       attachments.podsChanged(replica);
       kubelets.roomFreed(node);
       drains.podRemoved(node);
-      wakeScheduler(node);
+      scheduler.wake(model.hosts[node].cluster);
     },
 
     podReplaced(replica) {
@@ -296,4 +317,9 @@ function needConsequences({ parts }: Context, { kubelets, blocked }: PodMechanis
       blocked.availabilityChanged(part - parts.firstInstance);
     },
   };
+}
+
+/** Returns 1 for each host that runs pods. */
+function nodeFlagsOf({ hosts, clusters }: Context["model"]): Uint8Array {
+  return Uint8Array.from(hosts, ({ cluster }) => (clusters[cluster].kubernetes ? 1 : 0));
 }

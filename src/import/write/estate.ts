@@ -80,27 +80,12 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
   const clusters = inOrder(inventory.clusters);
   for (const cluster of clusters) names.assign(cluster, "cluster", cluster.name);
   const hosts = clusters.flatMap((cluster) => sortByName(cluster.hosts, ({ name }) => name));
-  const isRepeated = new Map(
-    grouped(hosts, ({ name }) => shortName(name)).map(([name, same]) => [name, same.length > 1]),
-  );
   const runsPods = ({ node }: Pick<InventoryHost, "node">): boolean =>
     node !== undefined && inventory.workloads.has(node.of);
-  for (const host of hosts) {
-    if (runsPods(host)) names.keep(host, "host", host.name);
-    else names.assign(host, "host", isRepeated.get(shortName(host.name)) ? host.name : shortName(host.name));
-  }
-  const nodeVms = clusters.flatMap(({ vms }) => sortByName(vms.filter(runsPods), ({ name }) => name));
-  for (const vm of nodeVms) names.keep(vm, "node", vm.node?.object.name ?? vm.name);
-  const nodeStems = new Set(
-    [...hosts.filter(runsPods), ...nodeVms].flatMap((node) => stemOf(names.of(node)) ?? []),
-  );
+  const nodeStems = nameMachines(names, clusters, hosts, runsPods);
   const domains = new EstateDomains(hosts, names);
   const sites = new EstateSites(clusters, domains, names);
-  const prefixes = new EstateNames(isAnonymous);
-  for (const kubernetes of sortByName(inventory.kubernetes, ({ name }) => name))
-    prefixes.assign(kubernetes, "kubernetes", kubernetes.name);
-  const prefixOf = ({ of }: Pick<NodeRole, "of">) =>
-    inventory.kubernetes.length > 1 ? `${prefixes.of(of)}-` : "";
+  const prefixOf = kubernetesPrefixes(inventory, isAnonymous);
   const notes = [...inventory.notes];
   const written: WrittenCluster[] = [];
   for (const cluster of clusters) {
@@ -151,21 +136,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
   const leftOut = leftOutOf(inventory);
   const sentences = (kind: Note["kind"]) => sentencesOf(notes, kind, isAnonymous);
   const lines = [
-    `${ESTATE_MARK}. Every import overwrites this file, so make changes in the scenario that includes it.`,
-    ...comment(0, `Sources: ${joined(titles)}. Contents: ${summary}.`),
-    ...section("Warnings", sentences("check")),
-    ...section("Excluded", [...(leftOut === "" ? [] : [`VMs: ${leftOut}.`]), ...sentences("left out")]),
-    ...section("Approximations", [roundingOf(clusters, written), ...sentences("rounded")]),
-    ...section("Assumptions", [
-      "Failure rates and repair times are defaults. Run quorate explain to list them.",
-      ...sentences("assumed"),
-    ]),
-    ...section(
-      "Missing from the exports",
-      missing.kinds.length === 0
-        ? []
-        : [`Failures of ${joined(missing.kinds)} are not modeled until you add them to the scenario.`],
-    ),
+    ...headerLines({ summary, leftOut, missing, clusters }, titles, written, sentences),
     ...block("domains", [
       ...domains.written().flatMap(([kind, domain]) => entry(1, kind, domain)),
       ...sites.lines,
@@ -188,6 +159,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     ),
     ...block("vms", vms),
   ];
+  const apis = basic.flatMap(([name, , apiOf]) => (apiOf ? name : []));
   return {
     text: `${lines.join("\n")}\n`,
     realNames: isAnonymous ? undefined : realNamesOf(written, withPods, names),
@@ -198,17 +170,64 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     clusters,
     services: [...basic.map(([name]) => name), ...graph.map(({ name }) => name)],
     graph,
-    ...(isPresent && {
-      layout: {
-        clusters: written,
-        withPods,
-        names,
-        domains,
-        notes,
-        apis: basic.flatMap(([name, , apiOf]) => (apiOf ? name : [])),
-      },
-    }),
+    ...(isPresent && { layout: { clusters: written, withPods, names, domains, notes, apis } }),
   };
+}
+
+/** Names the hosts and the VMs that are nodes. Returns the stems of the nodes' names. */
+function nameMachines(
+  names: EstateNames,
+  clusters: readonly InventoryCluster[],
+  hosts: readonly InventoryHost[],
+  runsPods: (machine: Pick<InventoryHost, "node">) => boolean,
+): Set<string> {
+  const isRepeated = new Map(
+    grouped(hosts, ({ name }) => shortName(name)).map(([name, same]) => [name, same.length > 1]),
+  );
+  for (const host of hosts) {
+    if (runsPods(host)) names.keep(host, "host", host.name);
+    else names.assign(host, "host", isRepeated.get(shortName(host.name)) ? host.name : shortName(host.name));
+  }
+  const nodeVms = clusters.flatMap(({ vms }) => sortByName(vms.filter(runsPods), ({ name }) => name));
+  for (const vm of nodeVms) names.keep(vm, "node", vm.node?.object.name ?? vm.name);
+  return new Set([...hosts.filter(runsPods), ...nodeVms].flatMap((node) => stemOf(names.of(node)) ?? []));
+}
+
+/** Returns a function that gives the prefix for the names of a Kubernetes cluster, if there are several. */
+function kubernetesPrefixes(
+  inventory: Inventory,
+  isAnonymous: boolean,
+): (node: Pick<NodeRole, "of">) => string {
+  const prefixes = new EstateNames(isAnonymous);
+  for (const kubernetes of sortByName(inventory.kubernetes, ({ name }) => name))
+    prefixes.assign(kubernetes, "kubernetes", kubernetes.name);
+  return ({ of }) => (inventory.kubernetes.length > 1 ? `${prefixes.of(of)}-` : "");
+}
+
+/** Returns the comment at the top of the estate. */
+function headerLines(
+  { summary, leftOut, missing, clusters }: Pick<Estate, "summary" | "leftOut" | "missing" | "clusters">,
+  titles: readonly string[],
+  written: readonly WrittenCluster[],
+  sentences: (kind: Note["kind"]) => string[],
+): string[] {
+  return [
+    `${ESTATE_MARK}. Every import overwrites this file, so make changes in the scenario that includes it.`,
+    ...comment(0, `Sources: ${joined(titles)}. Contents: ${summary}.`),
+    ...section("Warnings", sentences("check")),
+    ...section("Excluded", [...(leftOut === "" ? [] : [`VMs: ${leftOut}.`]), ...sentences("left out")]),
+    ...section("Approximations", [roundingOf(clusters, written), ...sentences("rounded")]),
+    ...section("Assumptions", [
+      "Failure rates and repair times are defaults. Run quorate explain to list them.",
+      ...sentences("assumed"),
+    ]),
+    ...section(
+      "Missing from the exports",
+      missing.kinds.length === 0
+        ? []
+        : [`Failures of ${joined(missing.kinds)} are not modeled until you add them to the scenario.`],
+    ),
+  ];
 }
 
 /**

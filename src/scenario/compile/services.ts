@@ -28,6 +28,13 @@ interface ExpandedService {
   readonly prefix: string;
 }
 
+/** A quorum with the name that it has in the `quorum` key of its service. */
+interface DeclaredQuorum {
+  readonly service: ExpandedService;
+  readonly called: string;
+  readonly spec: NonNullable<ServiceSpec["quorum"]>[string];
+}
+
 function expandServices({ scenario }: Compilation): ExpandedService[] {
   return Object.entries(scenario.services ?? {}).flatMap(([key, spec]) =>
     expandService(scenario, key).map((name) => ({ name, key, spec, prefix: `${name}-` })),
@@ -49,83 +56,10 @@ export function addServices(compilation: Compilation): void {
   const declaredQuorums = expanded.flatMap((service) =>
     Object.entries(service.spec.quorum ?? {}).map(([called, spec]) => ({ service, called, spec })),
   );
-  const managementPlanes = new Set(
-    Object.values(compilation.scenario.clusters).map(
-      (cluster) => cluster.isSelfManaged && cluster.management,
-    ),
+  const quorums = compileQuorums(compilation, declaredQuorums);
+  const declared = expanded.map((service, index) =>
+    compileService(compilation, service, index, declaredQuorums),
   );
-  const uses = (called: string) => declaredQuorums.filter((quorum) => quorum.called === called).length;
-  const quorums = declaredQuorums.map(({ service, called, spec }, i): Quorum => {
-    const path = ["services", service.key, "quorum", called];
-    const isOnly = Object.keys(service.spec.quorum ?? {}).length === 1;
-    const name = uses(called) === 1 ? called : isOnly ? service.name : `${service.name} ${called}`;
-    const members = spec.members.flatMap(
-      (reference) =>
-        names.parts(
-          scopedToService(names, service, reference),
-          memberKinds(names, reference),
-          MEMBER_KINDS_TEXT,
-        )?.parts ?? [],
-    );
-    if (new Set(members.map(({ kind, index }) => `${kind} ${index}`)).size < members.length)
-      compilation.report(path, "a member is listed twice");
-    // Register the quorum's name so that the scenario can refer to it. The quorum of a platform's built-in
-    // management service is named automatically, so its name may clash with one of the user's hosts,
-    // instances or domains. In that case the quorum is still created, but its name is not registered.
-    if (!managementPlanes.has(service.key) || !names.has(name, ["host", "instance", "domain"]))
-      names.add("quorum", name, [i]);
-    const { rebuild } = service.spec;
-    return {
-      name,
-      members,
-      ...spec.times,
-      ...(rebuild && { restore: rebuild }),
-      ...(spec.isStacked && { isStacked: true }),
-      ...(spec.hangsWithHost && { hangsWithHost: true }),
-    };
-  });
-  const declared = expanded.map((current, index): Service => {
-    const quorumTerms = declaredQuorums.flatMap(({ service }, i): Term[] =>
-      service === current ? [{ need: 1, parts: [{ kind: "quorum", index: i }] }] : [],
-    );
-    const { needs = [], quorum, primary, count, coldStandby, role } = current.spec;
-    const partsNamed: PartsNamed = ({ name, path }, kinds, kindsText) =>
-      names.parts(
-        scopedToService(names, current, { names: [name], path }),
-        kinds,
-        kindsText,
-        current.key,
-        false,
-      )?.parts ?? [];
-    const members = membersOfRole(compilation, current.key, current.spec, partsNamed);
-    const terms = [
-      ...quorumTerms,
-      ...(members.length > 0 ? [{ need: 1, parts: members }] : []),
-      ...mergeServiceTerms(needs.flatMap((reference) => termOf(names, current, reference))),
-    ];
-    const data = compileData(compilation, index, current.spec, { members, terms }, partsNamed);
-    if (data !== undefined) compilation.data.push(data);
-    const calls = callsOf(compilation, current.key, current.spec);
-    if (
-      needs.length === 0 &&
-      calls.every(({ isOptional }) => isOptional) &&
-      quorum === undefined &&
-      primary === undefined
-    )
-      compilation.report(
-        ["services", current.key],
-        "the service has no dependencies; specify them, as in {needs: 80% of worker} or {quorum: {etcd: control-plane}}",
-      );
-    return {
-      name: current.name,
-      ...compileObjectives(compilation, current.key, current.spec.objective),
-      ...(count !== undefined && { oneOf: current.key }),
-      ...(coldStandby && { isStandby: true }),
-      ...(role && { role }),
-      ...(calls.length > 0 && { calls }),
-      terms,
-    };
-  });
   const services = withCalls(compilation, declared);
   const needed = services.map(({ terms }) => terms.flatMap(({ parts }) => servicesAmong(parts)));
   const withData = new Set(compilation.data.map(({ service }) => service));
@@ -162,6 +96,96 @@ export function addServices(compilation: Compilation): void {
         );
     addProcesses(compilation, "service", service, key, { failures }, ["services", key]);
   });
+}
+
+/** Compiles the quorums, and registers their names. */
+function compileQuorums(compilation: Compilation, declaredQuorums: readonly DeclaredQuorum[]): Quorum[] {
+  const { names } = compilation;
+  const managementPlanes = new Set(
+    Object.values(compilation.scenario.clusters).map(
+      (cluster) => cluster.isSelfManaged && cluster.management,
+    ),
+  );
+  const uses = (called: string) => declaredQuorums.filter((quorum) => quorum.called === called).length;
+  return declaredQuorums.map(({ service, called, spec }, i): Quorum => {
+    const path = ["services", service.key, "quorum", called];
+    const isOnly = Object.keys(service.spec.quorum ?? {}).length === 1;
+    const name = uses(called) === 1 ? called : isOnly ? service.name : `${service.name} ${called}`;
+    const members = spec.members.flatMap(
+      (reference) =>
+        names.parts(
+          scopedToService(names, service, reference),
+          memberKinds(names, reference),
+          MEMBER_KINDS_TEXT,
+        )?.parts ?? [],
+    );
+    if (new Set(members.map(({ kind, index }) => `${kind} ${index}`)).size < members.length)
+      compilation.report(path, "a member is listed twice");
+    // Register the quorum's name so that the scenario can refer to it. The quorum of a platform's built-in
+    // management service is named automatically, so its name may clash with one of the user's hosts,
+    // instances or domains. In that case the quorum is still created, but its name is not registered.
+    if (!managementPlanes.has(service.key) || !names.has(name, ["host", "instance", "domain"]))
+      names.add("quorum", name, [i]);
+    const { rebuild } = service.spec;
+    return {
+      name,
+      members,
+      ...spec.times,
+      ...(rebuild && { restore: rebuild }),
+      ...(spec.isStacked && { isStacked: true }),
+      ...(spec.hangsWithHost && { hangsWithHost: true }),
+    };
+  });
+}
+
+/** Compiles the service with number `index`, and adds its data to the compilation. */
+function compileService(
+  compilation: Compilation,
+  current: ExpandedService,
+  index: number,
+  declaredQuorums: readonly DeclaredQuorum[],
+): Service {
+  const { names } = compilation;
+  const quorumTerms = declaredQuorums.flatMap(({ service }, i): Term[] =>
+    service === current ? [{ need: 1, parts: [{ kind: "quorum", index: i }] }] : [],
+  );
+  const { needs = [], quorum, primary, count, coldStandby, role } = current.spec;
+  const partsNamed: PartsNamed = ({ name, path }, kinds, kindsText) =>
+    names.parts(
+      scopedToService(names, current, { names: [name], path }),
+      kinds,
+      kindsText,
+      current.key,
+      false,
+    )?.parts ?? [];
+  const members = membersOfRole(compilation, current.key, current.spec, partsNamed);
+  const terms = [
+    ...quorumTerms,
+    ...(members.length > 0 ? [{ need: 1, parts: members }] : []),
+    ...mergeServiceTerms(needs.flatMap((reference) => termOf(names, current, reference))),
+  ];
+  const data = compileData(compilation, index, current.spec, { members, terms }, partsNamed);
+  if (data !== undefined) compilation.data.push(data);
+  const calls = callsOf(compilation, current.key, current.spec);
+  if (
+    needs.length === 0 &&
+    calls.every(({ isOptional }) => isOptional) &&
+    quorum === undefined &&
+    primary === undefined
+  )
+    compilation.report(
+      ["services", current.key],
+      "the service has no dependencies; specify them, as in {needs: 80% of worker} or {quorum: {etcd: control-plane}}",
+    );
+  return {
+    name: current.name,
+    ...compileObjectives(compilation, current.key, current.spec.objective),
+    ...(count !== undefined && { oneOf: current.key }),
+    ...(coldStandby && { isStandby: true }),
+    ...(role && { role }),
+    ...(calls.length > 0 && { calls }),
+    terms,
+  };
 }
 
 /**

@@ -86,19 +86,7 @@ export function applicationsOf(
       (subject) => `Some pods of ${subject} are on nodes that the files do not list, so quorate places them.`,
       { id: "missing-nodes" },
     );
-    if ((template.schedulerName ?? "default-scheduler") !== "default-scheduler")
-      notes.unused("custom scheduler setting", labelOf(workload));
-    addNote(
-      notes,
-      "check",
-      [
-        workload.kind !== "DaemonSet" && stopsSlowly(template) ? [{ name: labelOf(workload) }] : [],
-        "workload",
-      ],
-      (subject) =>
-        `The preStop hook or long terminationGracePeriodSeconds of ${subject} is not used. Set "stop" to the time that a pod takes to terminate.`,
-      { id: "stop-times", key: "stop" },
-    );
+    noteUnusedSettings(workload, notes);
     return {
       id,
       namesFirst: !workload.isDerived && workload.kind !== "DaemonSet",
@@ -134,7 +122,35 @@ export function applicationsOf(
       },
     };
   });
-  const withRacks = running.map((each, id) => {
+  const withRacks = placeInRacks(running, workloads, notes);
+  return {
+    workloads,
+    ...(notes.isPresent && { manifests, running }),
+    ...requestPaths(manifests, withRacks, index, observed, notes),
+  };
+}
+
+function noteUnusedSettings(workload: WorkloadManifest, notes: WorkloadNotes): void {
+  const template = workload.spec.template.spec;
+  if ((template.schedulerName ?? "default-scheduler") !== "default-scheduler")
+    notes.unused("custom scheduler setting", labelOf(workload));
+  addNote(
+    notes,
+    "check",
+    [workload.kind !== "DaemonSet" && stopsSlowly(template) ? [{ name: labelOf(workload) }] : [], "workload"],
+    (subject) =>
+      `The preStop hook or long terminationGracePeriodSeconds of ${subject} is not used. Set "stop" to the time that a pod takes to terminate.`,
+    { id: "stop-times", key: "stop" },
+  );
+}
+
+/** Completes the placement of each rack-aware entry of `workloads`, and returns `running` with the racks. */
+function placeInRacks(
+  running: readonly RunningWorkload[],
+  workloads: InventoryWorkload[],
+  notes: WorkloadNotes,
+): RunningWorkload[] {
+  return running.map((each, id) => {
     const key = each.workload.operated?.rack?.key;
     if (key === undefined) return each;
     const { count, placement: known, eligible } = workloads[id];
@@ -152,11 +168,6 @@ export function applicationsOf(
     );
     return { ...each, racks: placement.map((node) => node?.labels[key]) };
   });
-  return {
-    workloads,
-    ...(notes.isPresent && { manifests, running }),
-    ...requestPaths(manifests, withRacks, index, observed, notes),
-  };
 }
 
 function stopsSlowly({

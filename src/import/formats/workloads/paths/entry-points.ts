@@ -39,7 +39,15 @@ const ROUTER_LABEL = "ingresscontroller.operator.openshift.io/deployment-ingress
 const AUTH_URL_KEY = /(ingress\.kubernetes\.io|haproxy-ingress\.github\.io)\/auth-url$/;
 const MIDDLEWARES_KEY = "traefik.ingress.kubernetes.io/router.middlewares";
 
-export function entryPointsOf({ services, ingresses, read }: Manifests, index: WorkloadIndex): EntryPoint[] {
+/** Finds the workloads that serve a class or a gateway. Each function returns their IDs. */
+interface ControllerLookup {
+  readonly defaultClass: NamedObject | undefined;
+  readonly ofClass: (name: string | undefined) => readonly number[];
+  readonly ofGateway: (gateway: ObjectIdentity) => readonly number[];
+  readonly labeled: (labels: PodLabels) => readonly number[];
+}
+
+function controllersIn(read: Manifests["read"], index: WorkloadIndex): ControllerLookup {
   const [ingressClasses, gatewayClasses, gateways] = ["IngressClass", "GatewayClass", "Gateway"].map((kind) =>
     read(kind, CONTROLLER_CLASS),
   );
@@ -76,6 +84,11 @@ export function entryPointsOf({ services, ingresses, read }: Manifests, index: W
     ];
     return own.length > 0 ? own : ofClass(gatewayNamed(name, namespace)[0]?.spec?.gatewayClassName ?? name);
   };
+  return { defaultClass, ofClass, ofGateway, labeled };
+}
+
+export function entryPointsOf({ services, ingresses, read }: Manifests, index: WorkloadIndex): EntryPoint[] {
+  const { defaultClass, ofClass, ofGateway, labeled } = controllersIn(read, index);
   const traefik = new TraefikRouting(read);
   const authServersOf = ({ annotations = {}, namespace }: IngressManifest["metadata"]): AuthServer[] => [
     ...Object.entries(annotations).flatMap(([key, url]) =>
