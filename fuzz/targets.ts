@@ -51,6 +51,11 @@ const BY_SIZE = SCENARIOS.map(
 );
 const OLD: Tree = parse(textOf("fuzz/samples/version-0.1.0.yaml"));
 const INVENTORIES: Tree[][] = Object.values(parse(textOf("fuzz/samples/inventories.yaml")));
+const APPLICATION: Record<string, Tree> = parse(textOf("fuzz/samples/application.yaml"));
+const APPLICATION_FILES = `${Object.keys(APPLICATION)
+  .map((name) => `${name}.json`)
+  .join(" ")} calls.csv`;
+const CALLS = "caller,callee\nshop/edge,web\nweb,orders.shop.svc:5432\n";
 const LOG = textOf("examples/synthetic-outages.csv").split("\n").slice(0, 40).join("\n");
 const DURATIONS = `hours,running,count\n${[3, 8, 1, 20, 5, 2, 13, 7].map((hours) => `${hours},${hours > 10},2\n`).join("")}`;
 
@@ -67,7 +72,7 @@ const RESULTS = [
 export const TARGETS: readonly Target[] = [
   {
     name: "scenario",
-    share: 74,
+    share: 54,
     write: (random) => writeFileSync("s.yaml", mutatedScenario(random.weighted(BY_SIZE), SCENARIOS, random)),
     commands: [
       [20, "validate s.yaml"],
@@ -130,6 +135,21 @@ export const TARGETS: readonly Target[] = [
     commands: [
       [1, "import 0.json 1.json 2.json 3.json"],
       [0.3, "import 0.json 1.json 2.json 3.json --anonymous"],
+    ],
+  },
+  {
+    name: "application",
+    share: 20,
+    write: (random) => {
+      const files = structuredClone(APPLICATION);
+      const target = random.pick([...Object.values(files), undefined]);
+      if (target !== undefined) random.repeat(() => change(target, random));
+      for (const [name, tree] of Object.entries(files)) writeFileSync(`${name}.json`, JSON.stringify(tree));
+      writeFileSync("calls.csv", target === undefined ? mutatedCsv(CALLS, random) : CALLS);
+    },
+    commands: [
+      [3, `import ${APPLICATION_FILES}`],
+      [1, `whatif ${APPLICATION_FILES} --drain n1 --fail n2`],
     ],
   },
   {

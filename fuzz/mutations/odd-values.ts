@@ -25,7 +25,7 @@ export const CONTROL_SEQUENCES = [
 
 const NUMBERS = [0, 0, 1, 1, 2, 3, 7, 40, -1, 0.5, 1e-9, 1e-300, 1e9, 2 ** 31, 2 ** 53, 1e308];
 
-export const ODD_TEXTS = [
+const ODD_TEXTS = [
   ...[
     "",
     " ",
