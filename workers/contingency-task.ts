@@ -47,7 +47,7 @@ export const UNAFFECTED = 0;
  * The code for the outcome in which a service goes down, but recovers while the components under test are
  * still failed.
  */
-export const INTERRUPTED = 1;
+const INTERRUPTED = 1;
 /** The code for the outcome in which a service is still down at the end of a simulated failure test. */
 export const LOST = 2;
 

@@ -11,7 +11,7 @@ import type { ScriptedEvent } from "./script.ts";
 import { namedVotersOf } from "./sites.ts";
 import { withoutRandomFaults } from "./without-random-faults.ts";
 
-export const CANDIDATE_KINDS = ["hosts", "domains", "instances"] as const;
+const CANDIDATE_KINDS = ["hosts", "domains", "instances"] as const;
 export type CandidateKind = (typeof CANDIDATE_KINDS)[number];
 
 /** A component that the analysis may fail. A candidate's number is its index in the list of candidates. */

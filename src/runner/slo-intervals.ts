@@ -38,7 +38,7 @@ function isTightlyLimited({ objective, yearly = [], budgets = [] }: ServiceObjec
  * These are the downtime that each SLO counts, the chance of losing data, and the degraded time and the
  * chances of breaching an RTO or RPO while their verdicts are open.
  */
-export function sloIntervals(accumulator: RunAccumulator, confidence: number): DecidingEstimate[] {
+function sloIntervals(accumulator: RunAccumulator, confidence: number): DecidingEstimate[] {
   const intervalOf = (shares: Float64Array): Interval =>
     accumulator.uncertainty.samplingError(availabilityInterval(shares, confidence), shares);
   const chanceOf = (exceedances: Exceedances): Interval => {

@@ -56,14 +56,6 @@ export function chiSquareQuantile(probability: number, degreesOfFreedom: number)
   return degreesOfFreedom * root * root * root;
 }
 
-/** Returns the quantile of the beta distribution, for `probability` in (0, 1) and positive `a` and `b`. */
-export function betaQuantile(probability: number, a: number, b: number): number {
-  checkProbability(probability);
-  checkPositive(a, "a");
-  checkPositive(b, "b");
-  return 1 / (1 + exp(-betaLogOdds(probability, a, b)));
-}
-
 /**
  * The most trials for which the binomial distribution is computed exactly. More trials would lose precision.
  */
@@ -84,7 +76,7 @@ export function binomialCdf(successes: number, trials: number, chance: number): 
 }
 
 /** Returns the log-odds log(x / (1 - x)) of the quantile x of the beta(a, b) distribution. */
-function betaLogOdds(probability: number, a: number, b: number): number {
+export function betaLogOdds(probability: number, a: number, b: number): number {
   if (probability > 0.5) return -betaLogOdds(1 - probability, b, a);
   return invertTail(
     betaTail(a, b),

@@ -1,30 +1,7 @@
-/** Confidence intervals for a mean: Student's t, and Student's t with Hall's skewness transformation. */
+/** The confidence interval for a mean: Student's t with Hall's skewness transformation. */
 import { studentQuantile } from "./distributions.ts";
 import { checkConfidence, type Interval } from "./interval.ts";
 import { type Moments, skewness, variance } from "./moments.ts";
-
-/**
- * Returns Student's t interval for the mean of independent observations. It is exact for normal data, and
- * nearly so for many mildly skewed observations, such as the differences of paired replications. With one
- * observation, the bounds are infinite. Throws a RangeError if there is no observation or the confidence is
- * invalid.
- */
-export function studentMeanInterval(moments: Moments, confidence: number): Interval {
-  checkConfidence(confidence);
-  const { count, mean } = moments;
-  if (count < 1) throw new RangeError("a mean needs at least one observation");
-  if (count === 1) return unboundedMean(mean, confidence);
-  const quantile = studentQuantile((1 + confidence) / 2, count - 1);
-  const halfWidth = quantile * Math.sqrt(variance(moments) / count);
-  return {
-    estimate: mean,
-    lower: mean - halfWidth,
-    upper: mean + halfWidth,
-    confidence,
-    observations: count,
-    method: "Student t",
-  };
-}
 
 /**
  * Returns Hall's skewness-adjusted t interval for the mean of heavily skewed data, such as downtime per

@@ -1,5 +1,5 @@
-/** The Wilson score and Clopper-Pearson confidence intervals for a binomial proportion. */
-import { betaQuantile, normalQuantile } from "./distributions.ts";
+/** The Wilson score confidence interval for a binomial proportion. */
+import { normalQuantile } from "./distributions.ts";
 import { checkConfidence, type Interval } from "./interval.ts";
 
 /**
@@ -28,23 +28,6 @@ export function scoreInterval(share: number, trials: number, confidence: number)
     confidence,
     observations: trials,
     method: "Wilson score",
-  };
-}
-
-/**
- * Returns the exact Clopper-Pearson interval for a proportion (Biometrika 26 (1934) 404-413). It is wider
- * than Wilson's interval, but its coverage is never below `confidence`, so use it for claims that must hold.
- */
-export function clopperPearsonInterval(successes: number, trials: number, confidence: number): Interval {
-  checkProportion(successes, trials, confidence);
-  const tail = (1 - confidence) / 2;
-  return {
-    estimate: successes / trials,
-    lower: successes === 0 ? 0 : betaQuantile(tail, successes, trials - successes + 1),
-    upper: successes === trials ? 1 : betaQuantile(1 - tail, successes + 1, trials - successes),
-    confidence,
-    observations: trials,
-    method: "Clopper-Pearson",
   };
 }
 

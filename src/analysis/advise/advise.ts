@@ -57,7 +57,7 @@ export async function adviseOn(
 }
 
 /** Returns whether the search finished, or at least measured a change before it was interrupted. */
-export function hasFindings({
+function hasFindings({
   interrupted,
   plan,
   alternatives,

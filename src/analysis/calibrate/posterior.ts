@@ -16,11 +16,6 @@ import type { ScalableOutage } from "./outage-sample.ts";
 /** The 90 % range of a lognormal factor. */
 export type FactorRange = readonly [lower: number, upper: number];
 
-export const SITE_PRIOR: SiteFactors<FactorRange> = {
-  rates: [1 / SITE_FACTORS.rates, SITE_FACTORS.rates],
-  times: [1 / SITE_FACTORS.times, SITE_FACTORS.times],
-};
-
 const Z_90 = normalQuantile(0.95);
 
 /** Each pass narrows the grid to the cells within `depth` of the highest log density. */

@@ -93,7 +93,7 @@ export function fragmentValue({ verdict, observed }: Analysis): string | undefin
  * is written as a range under the scenario key `unknown`. The shape is treated as known. Returns undefined if
  * the interval is wider than a scenario allows.
  */
-export function fragmentRange({ verdict, data }: Analysis): string | undefined {
+function fragmentRange({ verdict, data }: Analysis): string | undefined {
   if (!("take" in verdict) || data === undefined) return undefined;
   const { lower, upper, estimate } = fittedMeanInterval(verdict.take, data, WITHIN_RANGE);
   if (!(upper / lower < RATIO_MAX)) return undefined;

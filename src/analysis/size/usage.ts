@@ -167,7 +167,7 @@ export function beforeAndAfter(
 
 export type DataPlace = "distributed" | "local" | "array";
 
-export function dataPlaceOf({ stores }: Model, { storage, store }: InstanceGroup): DataPlace | undefined {
+function dataPlaceOf({ stores }: Model, { storage, store }: InstanceGroup): DataPlace | undefined {
   if (storage === "ephemeral") return undefined;
   return storage === "local" ? storage : stores[store]?.kind === "replicated" ? "distributed" : "array";
 }

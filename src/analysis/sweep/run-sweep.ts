@@ -40,7 +40,7 @@ import { type SimulatedPoint, sweepRows, sweepTable } from "./tables.ts";
 const REPLICATIONS_WITH_BRANCHES = 30;
 
 /** The default maximum number of replications per design point for `--select`. */
-export const SELECTED_MAX = 10_000;
+const SELECTED_MAX = 10_000;
 
 type RequestedOptions = Omit<SweepOptions, "replications"> & { readonly replications?: number };
 

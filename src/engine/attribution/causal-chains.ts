@@ -12,7 +12,7 @@ import { DEPTH_MAX } from "./fault-tree.ts";
  * The maximum number of causal chains kept per outage, one per incident. If an outage has more root causes,
  * those found first are kept.
  */
-export const CHAINS_MAX = 32;
+const CHAINS_MAX = 32;
 
 export class CausalChains {
   /** The number of causal chains stored for each service. */

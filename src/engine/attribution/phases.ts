@@ -30,8 +30,6 @@ export const PHASES = [
   "repair",
 ] as const;
 
-export type PhaseName = (typeof PHASES)[number];
-
 /** A recovery phase, as an index into `PHASES`. */
 export type Phase = number;
 

@@ -29,10 +29,7 @@ export const COUNTERS = ACTIVITY.columns
   .map(({ name }) => name as Counter);
 
 /** Maps the name of each counter column to its index in `COUNTERS`. */
-export const COUNTER = Object.fromEntries(COUNTERS.map((name, index) => [name, index])) as Record<
-  Counter,
-  number
->;
+const COUNTER = Object.fromEntries(COUNTERS.map((name, index) => [name, index])) as Record<Counter, number>;
 
 /** The value of `strandedSince` for an instance that is not waiting for a host to take it. */
 const NOT_STRANDED = -1;

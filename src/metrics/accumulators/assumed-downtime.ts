@@ -104,7 +104,10 @@ export class AssumedDowntime {
   readonly #failures = new Map<number, Map<number, FailureScalings>>();
   readonly #cascades: ReadonlyMap<number, CascadeScalings>;
   readonly #withData: ReadonlyMap<number, DataScalings>;
-  /** The model's dependences, followed by the races that have occurred. */
+  /**
+   * The model's dependences. `#raceOf` appends one for each kind of outage that ends with either a repair or
+   * a manual failover, whichever comes first.
+   */
   readonly #dependences: Dependence[];
   readonly #races = new Map<DataScalings, Map<FailureScalings["times"], Scaling>>();
   readonly #byService: Product[] = [];

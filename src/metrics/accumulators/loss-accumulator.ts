@@ -9,7 +9,7 @@ import { NumberList } from "./number-list.ts";
 const LOSSES_MAX = 200_000;
 
 /** The weighted number of losses and of seconds lost, by replication and category. */
-export class LossBreakdown {
+class LossBreakdown {
   readonly counts = new Breakdown();
   readonly seconds = new Breakdown();
 

@@ -50,7 +50,7 @@ import { replicationsOf, ServiceAccumulators } from "./service-accumulators.ts";
  * The accumulated columns of the activity table, which records platform activity such as restarts and
  * migrations per replication.
  */
-export const ACTIVITY_COLUMNS = [
+const ACTIVITY_COLUMNS = [
   "incidents",
   ...COUNTERS,
   "stranded_instance_s",

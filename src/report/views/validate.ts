@@ -71,7 +71,7 @@ function shortClusters({ diagnostics }: ValidScenario): string[] {
   });
 }
 
-export function validateView(
+function validateView(
   scenario: ValidScenario,
   overruled: readonly string[] = shortClusters(scenario),
 ): Document {

@@ -14,7 +14,7 @@ import { checkConfidence, type Interval } from "../interval.ts";
 export type GroupMeans = Float64Array;
 
 /** The number of bootstrap resamples per standard error, which gives an accuracy of about 3 %. */
-export const RESAMPLINGS = 500;
+const RESAMPLINGS = 500;
 
 /**
  * Estimates the product of two expected differences in simulation output, E[a - a0] * E[b - b0], without

@@ -64,7 +64,7 @@ export function formatWindow({ window, isRolling }: BudgetObjective): string {
 }
 
 /** Formats which downtime an SLO counts, with a leading space: ` excluding maintenance`. */
-export function formatSloScope({ hoursText, excludesMaintenance }: BudgetObjective): string {
+function formatSloScope({ hoursText, excludesMaintenance }: BudgetObjective): string {
   const during = hoursText === undefined ? "" : ` during ${hoursText}`;
   return `${during}${excludesMaintenance ? " excluding maintenance" : ""}`;
 }

@@ -1,8 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { availabilityInterval } from "../../../src/statistics/availability.ts";
 import type { Interval } from "../../../src/statistics/interval.ts";
-import { hallMeanInterval, studentMeanInterval } from "../../../src/statistics/mean-interval.ts";
+import { hallMeanInterval } from "../../../src/statistics/mean-interval.ts";
 import { momentsOf } from "../../../src/statistics/moments.ts";
+import { studentMeanInterval } from "./classical-intervals.ts";
 import { downtimeFraction, meanDowntimeFraction, uniforms } from "./random.ts";
 
 test("bounds the unavailability by 1 - alpha^(1/n), not zero, when there is no downtime", () => {

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { type BestResult, BestSelection } from "../../../src/statistics/best-selection.ts";
 import { chiSquareQuantile } from "../../../src/statistics/distributions.ts";
-import { clopperPearsonInterval } from "../../../src/statistics/proportion.ts";
 import { decisionMargin } from "../../../src/statistics/selection.ts";
 import { cases } from "../../support/cases.ts";
+import { clopperPearsonInterval } from "./classical-intervals.ts";
 import { drive } from "./drive.ts";
 import { compoundPoisson, normal } from "./outages.ts";
 import { uniforms } from "./random.ts";

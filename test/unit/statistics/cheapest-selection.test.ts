@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { CheapestSelection } from "../../../src/statistics/cheapest-selection.ts";
-import { clopperPearsonInterval } from "../../../src/statistics/proportion.ts";
 import { cases, provedTest } from "../../support/cases.ts";
+import { clopperPearsonInterval } from "./classical-intervals.ts";
 import { drive } from "./drive.ts";
 import { compoundPoisson, lognormal } from "./outages.ts";
 import { exponential, uniforms } from "./random.ts";

@@ -3,7 +3,6 @@ import * as cephes from "cephes";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
-  betaQuantile,
   binomialCdf,
   chiSquareQuantile,
   normalCdf,
@@ -12,6 +11,7 @@ import {
 } from "../../../src/statistics/distributions.ts";
 import { digamma, logGamma, trigamma } from "../../../src/statistics/numerics/special-functions.ts";
 import { cases } from "../../support/cases.ts";
+import { betaQuantile } from "./classical-intervals.ts";
 
 const functions = {
   normal: normalQuantile,
@@ -102,7 +102,6 @@ test("quantile functions reject invalid arguments, and binomialCdf is 0 or 1 bey
   expect(() => studentQuantile(0.9, 0)).toThrow(RangeError);
   expect(() => studentQuantile(0.9, 1.5)).toThrow(RangeError);
   expect(() => chiSquareQuantile(0.9, 0)).toThrow(RangeError);
-  expect(() => betaQuantile(0.9, 0, 1)).toThrow(RangeError);
   expect(binomialCdf(-1, 5, 0.5)).toBe(0);
   expect(binomialCdf(5, 5, 0.5)).toBe(1);
 });

@@ -1,8 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { studentQuantile } from "../../../src/statistics/distributions.ts";
-import { hallLimits, hallMeanInterval, studentMeanInterval } from "../../../src/statistics/mean-interval.ts";
+import { hallLimits, hallMeanInterval } from "../../../src/statistics/mean-interval.ts";
 import { momentsOf } from "../../../src/statistics/moments.ts";
+import { studentMeanInterval } from "./classical-intervals.ts";
 
 const sample = [0, 0, 0, 1.5, 0, 2.25, 0, 0, 12, 0.5];
 
@@ -53,7 +54,7 @@ test("intervals follow a shift and scaling of the data, and are mirrored when it
 });
 
 test("one observation gives an unbounded interval, and an empty sample or invalid confidence level is rejected", () => {
-  expect(studentMeanInterval(momentsOf([3]), 0.95)).toMatchObject({ lower: -Infinity, upper: Infinity });
+  expect(hallMeanInterval(momentsOf([3]), 0.95)).toMatchObject({ lower: -Infinity, upper: Infinity });
   expect(() => hallMeanInterval(momentsOf([]), 0.95)).toThrow(RangeError);
   expect(() => hallMeanInterval(momentsOf(sample), 95)).toThrow(/strictly between 0 and 1, got 95/);
 });

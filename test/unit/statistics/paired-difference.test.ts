@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { hallMeanInterval, studentMeanInterval } from "../../../src/statistics/mean-interval.ts";
+import { hallMeanInterval } from "../../../src/statistics/mean-interval.ts";
 import { momentsOf } from "../../../src/statistics/moments.ts";
 import {
   bonferroniConfidence,
@@ -9,6 +9,7 @@ import {
 } from "../../../src/statistics/paired-difference.ts";
 import { signedMeanInterval } from "../../../src/statistics/signed-mean-interval.ts";
 import { cases, provedTest } from "../../support/cases.ts";
+import { studentMeanInterval } from "./classical-intervals.ts";
 import { compoundPoisson, normal } from "./outages.ts";
 import { uniforms } from "./random.ts";
 

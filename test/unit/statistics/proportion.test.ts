@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { binomialCdf } from "../../../src/statistics/distributions.ts";
-import { clopperPearsonInterval, wilsonInterval } from "../../../src/statistics/proportion.ts";
+import { wilsonInterval } from "../../../src/statistics/proportion.ts";
+import { clopperPearsonInterval } from "./classical-intervals.ts";
 
 // The bounds are from binomtest(k, n).proportion_ci(method="wilson" | "exact") in SciPy 1.17.1. The case of
 // 81 in 263 is Newcombe's example (1998).
@@ -69,6 +70,5 @@ test("rejects impossible counts", () => {
     [0.5, 2],
   ] as const) {
     expect(() => wilsonInterval(k, n, 0.95)).toThrow(RangeError);
-    expect(() => clopperPearsonInterval(k, n, 0.95)).toThrow(RangeError);
   }
 });

@@ -3,7 +3,7 @@ import seedrandom from "seedrandom";
 import { expect } from "vitest";
 import { durationShapeOf } from "../../../src/analysis/calibrate/expectation.ts";
 import { asLogged, sampleOutages } from "../../../src/analysis/calibrate/outage-sample.ts";
-import { factorAt, posteriorFactors, SITE_PRIOR } from "../../../src/analysis/calibrate/posterior.ts";
+import { factorAt, posteriorFactors } from "../../../src/analysis/calibrate/posterior.ts";
 import { DesignPool } from "../../../src/analysis/designs/pool.ts";
 import { TrialRunner } from "../../../src/analysis/designs/trial-runner.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
@@ -13,6 +13,7 @@ import { compile } from "../../../src/scenario/compile/compile.ts";
 import { parseScenario } from "../../../src/scenario/load/files.ts";
 import { OUTAGES } from "../../../src/tables/schemas/outages.ts";
 import { provedTest } from "../../support/cases.ts";
+import { SITE_PRIOR } from "./site-prior.ts";
 
 const SITES = {
   "software and changes": `clusters: {c: {platform: plain, hosts: {h: 1}}}

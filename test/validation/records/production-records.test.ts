@@ -1,13 +1,14 @@
 /** Checks the site factors and their calibration against operators' records, from one simulation. */
 import { expect } from "vitest";
 import { asLogged, sampleOutages } from "../../../src/analysis/calibrate/outage-sample.ts";
-import { posteriorFactors, SITE_PRIOR } from "../../../src/analysis/calibrate/posterior.ts";
+import { posteriorFactors } from "../../../src/analysis/calibrate/posterior.ts";
 import { resampledPeriods } from "../../../src/analysis/calibrate/prediction.ts";
 import { DesignPool } from "../../../src/analysis/designs/pool.ts";
 import { TrialRunner } from "../../../src/analysis/designs/trial-runner.ts";
 import { compile } from "../../../src/scenario/compile/compile.ts";
 import { loadScenario } from "../../../src/scenario/load/files.ts";
 import { provedTest } from "../../support/cases.ts";
+import { SITE_PRIOR } from "./site-prior.ts";
 import { SYSTEMS } from "./systems.ts";
 
 const YEAR = 8760 * 3600;

@@ -51,7 +51,7 @@ function labelOf({ localName }: SiteGroup): Record<string, string> {
     .replace(/[^\w.-]+/g, "-")
     .slice(0, LABEL_MAX)
     .replace(/[_.-]+$/, "");
-  // A later import names the group after the value.
+  // The value omits the prefix, because `quorate import` uses it as the name of the group of VMs.
   return { [label]: label.replace(/^quorate[_.-]+/, "") };
 }
 

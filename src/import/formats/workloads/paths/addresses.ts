@@ -48,7 +48,7 @@ export function hostsIn(name: string, value: string): string[] {
       (isInUrl || (!isKeyOrPath && (hasPort || isList || followsKey || word.includes("."))))
     )
       hosts.add(word.replace(/^-|\.$/g, ""));
-    // A key also governs the parts of a URL, and the further items of its list.
+    // In "peers=http://a,b", each word after "peers" is part of its value, and does not become a new key.
     hasValue =
       after === "://" || isInUrl || hasPort || (!isKeyOrPath && (followsKey || isItem || gap === ":"));
     if (!hasValue) key = normalized(word);
