@@ -24,6 +24,7 @@ const STAGES = [
     ["readme-sample", "README.md", "test/end-to-end/readme.test.ts"],
     ["readme", "README.md", "test/end-to-end/readme.test.ts"],
     ["investigate", "docs/guides/investigate.md", "test/end-to-end/replay.test.ts"],
+    ["investigate", "docs/contributing/host-crash.md", "test/end-to-end/replay.test.ts"],
     ["cli", "docs/reference/cli.md", "test/end-to-end/help.test.ts"],
     ["field-data", "docs/reference/field-data.md", "test/unit/catalog/documentation.test.ts"],
     ["results", "docs/reference/results.md", "test/unit/storage/documentation.test.ts"],
@@ -46,8 +47,11 @@ const STAGES = [
   [
     ["readme", "README.md", "test/slow/size-guide.test.ts"],
     ["size", "docs/guides/size.md", "test/slow/size-guide.test.ts"],
-    ["whatif", "docs/guides/whatif.md", "test/end-to-end/whatif.test.ts"],
     ["playground", "docs/playground.html", "test/slow/browser/playground.test.ts"],
+  ],
+  [
+    ["readme", "README.md", "test/end-to-end/whatif.test.ts"],
+    ["whatif", "docs/guides/whatif.md", "test/end-to-end/whatif.test.ts"],
   ],
 ];
 

@@ -23,7 +23,7 @@ export function register(program: Command): void {
   program
     .command("export")
     .description("export result tables as CSV, Parquet or JSON")
-    .argument("<run>", "results folder of a run, batch, comparison or sweep")
+    .argument("<run>", "results folder of a run, batch, comparison, sweep, advice or sizing")
     .addOption(
       new Option("-f, --format <format>", "output format").choices([...EXPORT_FORMATS]).makeOptionMandatory(),
     )

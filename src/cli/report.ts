@@ -13,7 +13,7 @@ interface ReportArguments {
 export function register(program: Command): void {
   program
     .command("report")
-    .description("write the HTML report of a run, batch, comparison or sweep")
+    .description("write the HTML report of a run, batch, comparison, sweep, advice or sizing")
     .argument("<run>", "results folder")
     .option("-o, --out <file>", "output file (default: report.html in the results folder)")
     .addHelpText("after", HELP)

@@ -306,11 +306,13 @@ describe("timeline.arrow", () => {
   });
 });
 
-test("docs/guides/investigate.md shows the actual output of replay", { tags: ["docs"] }, async () => {
-  const path = `${REPOSITORY}/docs/guides/investigate.md`;
+const PAGES = ["docs/guides/investigate.md", "docs/contributing/host-crash.md"];
+
+test.each(PAGES)("%s shows the actual output of replay", { tags: ["docs"] }, async (page) => {
+  const path = `${REPOSITORY}/${page}`;
   const text = readFileSync(path, "utf8");
   const [, command] = /\n {4}quorate (replay .*)\n/.exec(text) ?? [];
   const { stdout } = await quorate(command.split(" "), REPOSITORY);
-  const shown = text.replace(/\n```\n[\s\S]*?```\n/, `\n\`\`\`\n${stdout}\`\`\`\n`);
+  const shown = text.replace(/\n\n```\n[\s\S]*?```\n/, `\n\n\`\`\`\n${stdout}\`\`\`\n`);
   expectGenerated(path, shown);
 });

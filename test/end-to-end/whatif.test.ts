@@ -13,8 +13,10 @@ beforeEach(async () => {
   await run("init --sample tutorial");
 });
 
-test("the answer in the guide fits 80 columns, and writes nothing", { tags: ["docs"] }, async () => {
-  const path = `${REPOSITORY}/docs/guides/whatif.md`;
+const PAGES = ["README.md", "docs/guides/whatif.md"];
+
+test.each(PAGES)("the answer in %s fits 80 columns, and writes nothing", { tags: ["docs"] }, async (name) => {
+  const path = `${REPOSITORY}/${name}`;
   const [page, before] = [readFileSync(path, "utf8"), readdirSync(inFolder())];
   const { stdout } = await run(BLOCK.exec(page)[2]);
   expectGeneratedAtRelease(
