@@ -65,7 +65,8 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
       threadsPerCore: wholeUpTo(8, Math.min(...new Set(hosts.map((host) => host.threadsPerCore ?? 0)))),
       memory: inGib(memory),
       reserved: isSmall ? { cpu: kept.cpu || undefined, memory: inGib(kept.memory, Math.floor) } : undefined,
-      disk,
+      // Without disks, an assumed controller stays closed to the VMs that are confined to its zone.
+      disk: first.isAssumed && first.isController && hosts.some(({ place }) => place.zone) ? "0B" : disk,
       network: first.network && `${first.network}Gbps`,
       needs: scalarOrList(domains.needsOf(first)),
       in: Object.fromEntries(

@@ -49,11 +49,8 @@ export function placementOf(
   const inZones = new Set(vms.map(({ zone }) => zone));
   const zoneHosts = bound === undefined && inZones.size === 1 ? zones.get(vms[0].zone) : undefined;
   const allowed = bound ?? zoneHosts ?? input.open;
-  // The name of a zone would also admit the controllers in it.
-  const listed = bound ?? (context.isPresent ? zoneHosts : undefined);
   const limits =
-    listed?.map((host) => names.of(host)) ??
-    zoneHosts?.flatMap((host) => domains.placeOf(host, "zone") ?? []);
+    bound?.map((host) => names.of(host)) ?? zoneHosts?.flatMap((host) => domains.placeOf(host, "zone") ?? []);
   const only = sortByName([...new Set(limits ?? (input.hasControllers ? [names.of(cluster)] : []))], String);
   // If each VM is confined to a different zone, the group is modeled with anti-affinity by zone.
   const isOnePerZone =

@@ -2,11 +2,14 @@
  * Imports exports of OpenStack, KubeVirt, Harvester, Proxmox and Nutanix, and compares the totals with what
  * the files list.
  */
+
 import { describe, expect, test } from "vitest";
 import { CONTROL, list, node } from "../../../bench/inputs/site.ts";
+import { whatif } from "../../../src/api/whatif.ts";
+import { Simulation } from "../../../src/engine/simulation.ts";
 import { domainsOfHost, totalsOf, useImport } from "./imported.ts";
 
-const { imported, textOf, refusal } = useImport();
+const { imported, textOf, refusal, write } = useImport();
 const GIB = 2 ** 30;
 const numbered = <T>(count: number, make: (number: number) => T) =>
   Array.from({ length: count }, (_, i) => make(i + 1));
@@ -50,6 +53,29 @@ describe("an OpenStack import", () => {
     "4.json": groups,
     "5.json": aggregates,
   };
+
+  test("keeps the servers of a zone off the controller that it assumes there", async () => {
+    const { model } = await imported(FILES);
+    const simulation = new Simulation(model);
+    const used = numbered(20, (replication) => [...simulation.place("1", replication)]).flat();
+    expect([...new Set(used)].map((host) => model.hosts[host].name.split("/")[1]).sort()).toEqual(
+      numbered(4, (n) => `cmp${n}`),
+    );
+  });
+
+  test.each([
+    [["cmp1"], "safe"],
+    [["cmp1", "cmp2"], "unsafe"],
+  ])("a drain of %j is %s, because a server stays in its zone", async (drain, verdict) => {
+    const files = {
+      "1.json": hypervisors,
+      // The zone then has 18 vCPUs, and one host allows 24.
+      "2.json": servers.slice(0, 7),
+      "3.json": flavors,
+      "5.json": aggregates.slice(0, 2),
+    };
+    expect(await whatif(write(files), { drain })).toMatchObject({ verdict });
+  });
 
   test("reads hypervisors, servers, flavors, groups and zones, and adds three controllers", async () => {
     const { model, at, leftOut, summary } = await imported(FILES);
