@@ -60,7 +60,7 @@ export function copySample(sample: Sample, path: string | undefined, force: bool
   }
   const sources = SAMPLES[sample].map((file) => packagePath(`examples/${file}`));
   const copies = copyFiles(sources, ".", force);
-  const command = sample === "tutorial" ? "import" : sample;
+  const command = sample === "tutorial" ? "whatif" : sample;
   print(text(`Copied ${copies.join(", ")}.`, `For usage examples, run: quorate ${command} --help`));
 }
 
