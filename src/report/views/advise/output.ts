@@ -36,7 +36,7 @@ export function adviceOutput(
   if (folder === undefined)
     return {
       title,
-      blocks: text("The search was interrupted before any change was measured, so nothing was written."),
+      blocks: text("The search was interrupted before any change was measured, so it has no result yet."),
     };
   const conclusions = text(...sloLines(advice), fewerHostsSentence(advice));
   const check = `To check the advice: quorate compare ${shellWord(join(folder, ADVISED_FILE))}`;

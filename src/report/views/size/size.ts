@@ -51,7 +51,7 @@ export function sizingOutput(sizing: Sizing, folder: string | undefined, isFull:
   if (folder === undefined)
     return {
       title: sizing.scenario.title,
-      blocks: text("The sizing was interrupted before any platform was finished, so nothing was written."),
+      blocks: text("The sizing was interrupted before any platform was finished, so it has no result yet."),
     };
   const closing = text(
     !isFull && importGapsLine(sizing.diagnostics, "--full", sizing.services),
