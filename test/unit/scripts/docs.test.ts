@@ -44,6 +44,7 @@ test("the parts of the README are written in turn, and its sample can be selecte
     ["test/end-to-end/readme.test.ts"],
     ["test/slow/advise-guide.test.ts"],
     ["test/slow/size-guide.test.ts"],
+    ["test/end-to-end/whatif.test.ts"],
   ]);
   expect(testsFor("readme-sample")).toEqual([["test/end-to-end/readme.test.ts"]]);
 });
