@@ -389,8 +389,14 @@ function newlyLocated(before: Model, now: Model): string[] {
 /** Returns whether `changes` are only newly known starting hosts, and the single points that these reveal. */
 export function areOnlyLocations(changes: readonly string[], before: Model, now: Model): boolean {
   const located = newlyLocated(before, now);
+  // No sentence lists the sizes of VMs. Locating a VM can move it to another group, so the order is ignored.
+  const [old, current] = [before, now].map(({ instances, groups }) =>
+    String(instances.map(({ group }) => [groups[group].cpu, groups[group].memory]).sort()),
+  );
   return (
-    located.length > 0 && without(changes, [...located, ...singlePointChanges(before, now)]).length === 0
+    located.length > 0 &&
+    old === current &&
+    without(changes, [...located, ...singlePointChanges(before, now)]).length === 0
   );
 }
 

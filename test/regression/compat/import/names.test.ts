@@ -85,7 +85,10 @@ test.each([
   });
 });
 
-test("starting hosts that an earlier estate lacks are listed, but are no drift", async () => {
+test.each([
+  ["are no drift", "8GiB", 0],
+  ["do not excuse the growth of VMs", "4GiB", 99],
+])("starting hosts that an earlier estate lacks are listed, but %s", async (_, memory, code) => {
   // Both VMs have local disks on esx1. Drawn placements would put them on two hosts.
   writeFileSync(
     inFolder("vHost.csv"),
@@ -100,10 +103,12 @@ test("starting hosts that an earlier estate lacks are listed, but are no drift",
   writeFileSync(inFolder("scenario.yaml"), "include: estate.yaml\nservices: {pair: {needs: 1 of vm-2x8}}\n");
   writeFileSync(
     inFolder("estate.yaml"),
-    readFileSync(inFolder("estate.yaml"), "utf8").replace(", in: {esx1: 2}", ""),
+    readFileSync(inFolder("estate.yaml"), "utf8")
+      .replace(", in: {esx1: 2}", "")
+      .replace("memory: 8GiB", `memory: ${memory}`),
   );
   expect(await run()).toMatchObject({
-    code: 0,
+    code,
     stdout: expect.stringMatching(/1 VM group placed as in the exports.*pair: \+/s),
   });
 });
