@@ -258,6 +258,8 @@ export interface Note {
   readonly namesMax?: number;
   /** Every note becomes a gap in the estate, unless this is null because it cannot change an answer. */
   readonly gap?: NoteGap | null;
+  /** Whether the matter can change what a drain or a failure does to the items. */
+  readonly isDecisive?: boolean;
 }
 
 /** What a note adds to its gap. Without services, the gap concerns what `word` and `names` denote. */
@@ -332,16 +334,17 @@ export function findOrAddHost({ hosts }: InventoryCluster, name: string): Invent
 
 /**
  * Adds a note for the user that names the imported `items` it applies to. Does nothing if `items` is empty.
- * `word` is the singular noun for an item, such as "host".
+ * `word` is the singular noun for an item, such as "host". A note without a named gap can be marked decisive.
  */
 export function addNote(
   { notes }: Pick<Inventory, "notes">,
   kind: Note["kind"],
   [items, word]: readonly [things: readonly { readonly name: string }[], word: string],
   text: Note["text"],
-  gap?: Note["gap"],
+  gap?: Note["gap"] | { readonly isDecisive: boolean },
 ): void {
-  if (items.length > 0) notes.push({ kind, text, word, names: items.map(({ name }) => name), gap });
+  const bearing = gap && "isDecisive" in gap ? gap : { gap };
+  if (items.length > 0) notes.push({ kind, text, word, names: items.map(({ name }) => name), ...bearing });
 }
 
 /** Returns a text that is equal for the clusters of one vCenter. */

@@ -1,6 +1,6 @@
 /** Questions about small sites, whose answers follow from their exports. */
 import { describe, expect, test } from "vitest";
-import { list, node, siteNodes, siteSheets, siteVms } from "../../bench/inputs/site.ts";
+import { CONTROL, list, node, siteNodes, siteSheets, siteVms } from "../../bench/inputs/site.ts";
 import { workbook } from "../../bench/inputs/workbook.ts";
 import { whatif, whatifTable } from "../../src/api/whatif.ts";
 import { useImport } from "../unit/import/imported.ts";
@@ -162,4 +162,60 @@ crm,poweredOn,2,8192,False,[san] c/c.vmx,prod,esx-3
       textsOf(await whatif(files, { fail }), "interrupted").some((text) => text.includes("etcd"));
     expect([await stops("esx01", "esx03"), await stops("esx01", "esx02")]).toEqual([true, false]);
   });
+});
+
+describe("a constraint that the import leaves out", () => {
+  const avoidsWeb = { topologyKey: "kubernetes.io/hostname", labelSelector: { matchLabels: { app: "web" } } };
+  const required = { requiredDuringSchedulingIgnoredDuringExecution: [avoidsWeb] };
+  const preferred = {
+    preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, podAffinityTerm: avoidsWeb }],
+  };
+  const vmi = (name, nodeName, spec = {}) => ({
+    kind: "VirtualMachineInstance",
+    metadata: { name, namespace: "a", labels: { app: name } },
+    spec: {
+      domain: { cpu: { cores: 2 }, memory: { guest: "4Gi" } },
+      evictionStrategy: "LiveMigrate",
+      ...spec,
+    },
+    status: { phase: "Running", nodeName, conditions: [{ type: "LiveMigratable", status: "True" }] },
+  });
+
+  test.each([
+    ["a toleration", "safe", { tolerations: [{ key: "gpu" }] }, "amd64"],
+    ["a wish to avoid an unlisted pod", "safe", { affinity: { podAntiAffinity: preferred } }, "amd64"],
+    ["a rule to avoid an unlisted pod", "unknown", { affinity: { podAntiAffinity: required } }, "amd64"],
+    ["a rule to join an unlisted pod", "unknown", { affinity: { podAffinity: required } }, "amd64"],
+    ["a node selector that no node meets", "unknown", { nodeSelector: { disk: "ssd" } }, "amd64"],
+    ["a custom scheduler", "unknown", { schedulerName: "stork" }, "amd64"],
+    ["only a host of another architecture to go to", "unknown", {}, "arm64"],
+  ])("makes the drain of a KubeVirt VM with %s %s", async (_, verdict, spec, other) => {
+    const hosts = ["amd64", other].map((arch, i) =>
+      node(`h${i + 1}`, { "kubernetes.io/arch": arch }, undefined, ["32", "256Gi"]),
+    );
+    const control = ["c1", "c2", "c3"].map((name) =>
+      node(name, { ...CONTROL, "kubernetes.io/arch": other }, undefined, ["8", "32Gi"]),
+    );
+    const files = write({ "all.json": list([...control, ...hosts, vmi("db", "h1", spec)]) });
+    expect((await whatif(files, { drain: ["h1"] })).verdict).toBe(verdict);
+  });
+
+  test.each([
+    ["connected", "notConfigured", "safe"],
+    ["orphaned", "notConfigured", "unknown"],
+    ["connected", "running", "unknown"],
+  ])(
+    "makes the drain of a vSphere VM that is %s, with Fault Tolerance %s, %s",
+    async (connection, state, verdict) => {
+      const files = write({
+        "vCluster.csv": "Name,NumHosts,HA enabled,DRS enabled\nprod,2,True,True\n",
+        "vDatastore.csv": "Name,Type,# Hosts\nsan,VMFS,2\n",
+        "vHost.csv": "Host,Cluster,# Cores,# Memory\nesx-1,prod,32,262144\nesx-2,prod,32,262144\n",
+        "vInfo.csv": `VM,Powerstate,Connection state,FT State,CPUs,Memory,Path,Cluster,Host
+crm,poweredOn,${connection},${state},2,8192,[san] c/c.vmx,prod,esx-1
+`,
+      });
+      expect((await whatif(files, { drain: ["esx-1"] })).verdict).toBe(verdict);
+    },
+  );
 });

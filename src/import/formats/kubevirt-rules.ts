@@ -21,8 +21,13 @@ interface RuleSource {
   readonly running: readonly RunningGuest[];
   readonly nodes: readonly ListedNode[];
   readonly cluster: InventoryCluster;
-  /** Notes that a constraint of `members` is not used. */
-  readonly leaveOut: (members: readonly RunningGuest[], what: string, why?: string) => void;
+  /** Notes that a constraint of `members` is not used. By default, the note is decisive. */
+  readonly leaveOut: (
+    members: readonly RunningGuest[],
+    what: string,
+    why?: string,
+    isDecisive?: boolean,
+  ) => void;
 }
 
 /** A pod affinity, anti-affinity or spread term, with the VMs that have it and the VMs that it selects. */
@@ -40,12 +45,17 @@ const ZONE_LABEL = /^(topology|failure-domain\.beta)\.kubernetes\.io\/zone$/;
 const PAIRWISE_MAX = 50;
 
 /** The settings that affect where or whether a VM restarts, but that the import does not convert. */
-const UNUSED_SETTINGS: readonly (readonly [what: string, applies: (guest: Guest) => unknown])[] = [
+const UNUSED_SETTINGS: readonly (readonly [
+  what: string,
+  applies: (guest: Guest) => unknown,
+  isDecisive?: boolean,
+])[] = [
   [
     "preferred node affinity",
     ({ spec }) => spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution.length > 0,
+    false,
   ],
-  ["tolerations", ({ spec }) => spec.tolerations.length > 0],
+  ["tolerations", ({ spec }) => spec.tolerations.length > 0, false],
   [
     "GPUs, host devices or SR-IOV interfaces",
     ({
@@ -65,7 +75,7 @@ const UNUSED_SETTINGS: readonly (readonly [what: string, applies: (guest: Guest)
     ({ spec: { domain } }) =>
       !/^host-/.test(domain.cpu?.model || "host-model") || domain.cpu?.features?.length,
   ],
-  ["priority class", ({ spec }) => spec.priorityClassName],
+  ["priority class", ({ spec }) => spec.priorityClassName, false],
   ["custom scheduler", ({ spec }) => spec.schedulerName && spec.schedulerName !== "default-scheduler"],
   ["external eviction strategy", ({ spec }) => spec.evictionStrategy === "External"],
 ];
@@ -76,25 +86,28 @@ export function kubevirtRules(
   cluster: InventoryCluster,
   inventory: Inventory,
 ): InventoryRule[] {
-  const unused: { member: RunningGuest; what: string; why: string }[] = [];
-  const leaveOut: RuleSource["leaveOut"] = (members, what, why = "") => {
-    for (const member of members) unused.push({ member, what, why });
+  const unused: { member: RunningGuest; what: string; why: string; isDecisive: boolean }[] = [];
+  const leaveOut: RuleSource["leaveOut"] = (members, what, why = "", isDecisive = true) => {
+    for (const member of members) unused.push({ member, what, why, isDecisive });
   };
   const source = { running, nodes, cluster, leaveOut };
   const rules = [...apartRules(source), ...togetherRules(source), ...nodeRules(source)];
   const having = (applies: (guest: Guest) => unknown) => running.filter(({ guest }) => applies(guest));
-  for (const [what, applies] of UNUSED_SETTINGS) leaveOut(having(applies), what);
+  for (const [what, applies, isDecisive] of UNUSED_SETTINGS) leaveOut(having(applies), what, "", isDecisive);
   leaveOut(
     having(({ isUnmanaged }) => isUnmanaged),
     "lack of automatic restart",
     'Set "recovery" for VMs that run once, manually or without a VirtualMachine.',
+    false,
   );
   if (new Set(nodes.flatMap(({ labels }) => labels["kubernetes.io/arch"] ?? [])).size > 1)
     leaveOut(running, "CPU architecture", "The nodes have different architectures.");
   for (const [, same] of grouped(unused, ({ what, why }) => what + why)) {
     const [{ what, why }] = same;
     const names = [...new Set(same.map(({ member }) => keyOf(member.guest)))].map((name) => ({ name }));
-    addNote(inventory, "left out", [names, "VM"], (vms) => `The ${what} of ${vms}. ${why}`.trimEnd());
+    addNote(inventory, "left out", [names, "VM"], (vms) => `The ${what} of ${vms}. ${why}`.trimEnd(), {
+      isDecisive: same.some(({ isDecisive }) => isDecisive),
+    });
   }
   addNote(
     inventory,
@@ -149,6 +162,7 @@ function apartRules(source: RuleSource): InventoryRule[] {
         [...owners],
         "one-sided anti-affinity or spread",
         "Only VMs that all avoid each other are kept apart.",
+        must || term.whenUnsatisfiable === "DoNotSchedule",
       );
     if (members.length < (isWhole ? 1 : 2)) continue;
     const level = levelOf(term.topologyKey, nodes);
@@ -224,7 +238,8 @@ function sharedTerms(
     const scope = term.namespaceSelector ? requirementsOf(term.namespaceSelector) : undefined;
     // The exports lack the labels of namespaces, so such a selector is assumed to match the VMs' own.
     const isOpaque = scope?.some(({ key }) => key !== NAMESPACE_LABEL);
-    if (isOpaque) leaveOut([...owners], "namespace selector", "Its rule applies to the VMs' own namespaces.");
+    if (isOpaque)
+      leaveOut([...owners], "namespace selector", "Its rule applies to the VMs' own namespaces.", must);
     const own = new Set([...owners].map(({ guest }) => guest.metadata.namespace));
     const isInScope = (name: string) =>
       namespaces.includes(name) ||
@@ -235,7 +250,7 @@ function sharedTerms(
         : [],
     );
     if (targets.length === 0) {
-      leaveOut([...owners], what, "The rule selects no running VM.");
+      leaveOut([...owners], what, "The rule selects no running VM.", must);
       return [];
     }
     const name = requirements?.[0]?.values[0] ?? owner.guest.metadata.namespace;

@@ -64,11 +64,13 @@ export function noteUnmodeled(
       "the disconnected, orphaned or inaccessible state",
       vmsWhere((row) => !isOneOf(row.text("connection"), "connected")),
       "VM",
+      true,
     ],
     [
       "the Fault Tolerance",
       vmsWhere((row) => !isOneOf(row.text("faultTolerance"), "notconfigured", "disabled")),
       "VM",
+      true,
     ],
     ["the passthrough devices", vmsWhere((row) => isSet(row.text("passthrough"))), "VM"],
     ["the latency sensitivity", vmsWhere((row) => !isOneOf(row.text("latency"), "normal")), "VM"],
@@ -84,6 +86,7 @@ export function noteUnmodeled(
     [vmsWhere((row) => details.storageKinds(row).length > 1), "VM"],
     (subject) =>
       `Datastores of different kinds share a name, so the storage of ${subject} may be wrong. Add the column "Hosts" to the vDatastore sheet.`,
+    { isDecisive: true },
   );
   const unknown = vms.filter(({ row }) => datastoreOf(row) && details.storageKinds(row).length === 0);
   addNote(

@@ -68,10 +68,17 @@ export function restartSettings(priority: string | undefined): Vm["settings"] {
 }
 
 /** A vSphere setting that is not modeled, the items that have it, and the singular noun for those items. */
-export type UnmodeledSetting = readonly [setting: string, items: readonly { name: string }[], noun: string];
+export type UnmodeledSetting = readonly [
+  setting: string,
+  items: readonly { name: string }[],
+  noun: string,
+  isDecisive?: boolean,
+];
 
 /** Adds a note on each of `settings` that some item has. */
 export function noteSettings(inventory: Inventory, settings: readonly UnmodeledSetting[]): void {
-  for (const [setting, items, noun] of settings)
-    addNote(inventory, "check", [items, noun], (subject) => `Ignored ${setting} of ${subject}.`);
+  for (const [setting, items, noun, isDecisive = false] of settings)
+    addNote(inventory, "check", [items, noun], (subject) => `Ignored ${setting} of ${subject}.`, {
+      isDecisive,
+    });
 }

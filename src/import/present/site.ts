@@ -19,9 +19,6 @@ const DECISIVE_GAPS = new Set(
   missing-servers missing-vm-sizes missing-webhook-servers nodes-without-vms reduced-vm-sizes repeated-objects unmet-node-selectors unreadable-files
   unrendered-releases volume-reach`.split(/\s+/),
 );
-/** The notes without a named gap that can do so. */
-const DECISIVE_TEXT =
-  /Fault Tolerance|disconnected|host devices|host disks|dedicated CPUs|CPU model|custom scheduler of|external eviction|topology key|no host in the exports satisfies|storage of .* may be wrong/;
 
 export async function readPresentSite(files: readonly string[]): Promise<PresentSite> {
   const { inventory, titles } = await readInventory(files, false, true);
@@ -59,8 +56,11 @@ export async function readPresentSite(files: readonly string[]): Promise<Present
   };
 }
 
-function doubtsOf({ scopes }: SiteDraft, { kind, gap, text, word = "", names = [""] }: Note): InputDoubt[] {
-  if (!DECISIVE_GAPS.has(gap?.id ?? "") && !DECISIVE_TEXT.test(text("it"))) return [];
+function doubtsOf(
+  { scopes }: SiteDraft,
+  { kind, gap, isDecisive, text, word = "", names = [""] }: Note,
+): InputDoubt[] {
+  if (!DECISIVE_GAPS.has(gap?.id ?? "") && !isDecisive) return [];
   const noun = word.replace(/^.* /, "").replace(/^(server|guest)$/, "VM");
   return names.map((name) => ({
     text:

@@ -60,6 +60,7 @@ export function constraintsOf(context: ClusterWriteContext): Map<Vm, VmConstrain
     "left out",
     [unsatisfiable, "rule"],
     (subject) => `${subject} that no host in the exports satisfies.`,
+    { isDecisive: true },
   );
   return constraints;
 }

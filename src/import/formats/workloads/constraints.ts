@@ -41,6 +41,8 @@ export function podConstraintsOf(
         "workload",
         (subject) =>
           `No node has the topology key of a placement rule of ${subject}, so the rule is ignored.`,
+        "check",
+        { isDecisive: true },
       );
     return [];
   };

@@ -24,7 +24,7 @@ export function noteOn(
   word: string,
   text: Note["text"],
   kind: Note["kind"] = "check",
-  gap?: Note["gap"],
+  gap?: Note["gap"] | { readonly isDecisive: boolean },
 ): void {
   addNote(notes, kind, [objects.map((object) => ({ name: labelOf(object) })), word], text, gap);
 }
