@@ -24,6 +24,13 @@ ciTest("a time limit interrupts a run, which then passes no gate", async () => {
   expect(manifestOf("short").interrupted).toBe(false);
 });
 
+ciTest("the default run of a starter is too short for a second thread", async () => {
+  expect((await quorate("init starter.yaml --platform kubevirt".split(" "), inFolder())).code).toBe(0);
+  // Within this process, a command starts all the threads that it may.
+  const { stdout } = await finished(start("run starter.yaml -q --workers 2 --json".split(" "), inFolder()));
+  expect(JSON.parse(stdout).timing.workers).toBe(1);
+});
+
 ciTest.for([
   ["advise", "advice"],
   ["size --growth 20% --platform proxmox", "sizes"],

@@ -18,6 +18,12 @@ export const WORK_PER_THREAD = 2_000_000;
 const INSTANCES_PER_COST_UNIT = 300;
 
 /**
+ * The expected cost of a run's replication, relative to one of its pilot. A run gets only the branches that
+ * its precision needs (measured with the reference scenario).
+ */
+const RUN_COST_SHARE = 0.5;
+
+/**
  * Returns the work of one event of `model`. Unlike `relativeEventCost`, this never affects a result.
  */
 export function workPerEvent(model: Model): number {
@@ -27,10 +33,19 @@ export function workPerEvent(model: Model): number {
   );
 }
 
+/** The kinds of task whose replications differ severalfold in their numbers of events. */
+type TaskKind = "plain" | "pilot" | "probe" | "branching";
+
+function kindOf({ plan, isTuning }: ModelTask): TaskKind {
+  if (plan === undefined) return "plain";
+  if (plan.probe !== undefined) return "probe";
+  return isTuning ? "pilot" : "branching";
+}
+
 export class ThreadCount {
   readonly #models: readonly Model[];
-  /** The events per replication in the latest finished task, without and with importance sampling. */
-  readonly #events: [plain: number, branching: number] = [0, 0];
+  /** The events per replication in the latest finished task of each kind. */
+  readonly #events: Record<TaskKind, number> = { plain: 0, pilot: 0, probe: 0, branching: 0 };
   #done = 0;
 
   /** `models` are expected to be simulated in order, with similar numbers of replications. */
@@ -42,16 +57,16 @@ export class ThreadCount {
   observe(task: ModelTask, events: number): void {
     const count = task.to - task.from;
     if (count === 0) return;
-    this.#events[task.plan === undefined ? 0 : 1] = events / count;
+    this.#events[kindOf(task)] = events / count;
     this.#done += count * this.#workPerReplication(task);
   }
 
   /** Returns the number of threads for the work that remains when `task` starts. */
   wantedFor(task: ModelTask): number {
     const { first, count } = task.range ?? { first: task.from, count: task.to - task.from };
-    // A pilot is followed by a run of every model, whose replications cost at least about as much.
+    // A pilot is followed by a run of every model.
     const later = task.isTuning
-      ? REPLICATIONS_MIN * this.#models.length
+      ? RUN_COST_SHARE * REPLICATIONS_MIN * this.#models.length
       : count * (this.#models.length - 1 - task.model);
     const replications = first + count - task.from + later;
     // Work that arrives in many small ranges is never announced. The more there has been, the more follows.
@@ -59,11 +74,10 @@ export class ThreadCount {
     return 1 + Math.floor(expected / WORK_PER_THREAD);
   }
 
-  #workPerReplication({ model: index, plan }: ModelTask): number {
-    const model = this.#models[index];
+  #workPerReplication(task: ModelTask): number {
+    const model = this.#models[task.model];
     return (
-      workPerEvent(model) * this.#events[plan === undefined ? 0 : 1] +
-      relativeEventCost(model) * overheadInEvents(model)
+      workPerEvent(model) * this.#events[kindOf(task)] + relativeEventCost(model) * overheadInEvents(model)
     );
   }
 }

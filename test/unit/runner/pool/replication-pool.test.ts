@@ -1,4 +1,6 @@
 import { afterEach, describe, expect, onTestFinished, test } from "vitest";
+import { firstPlan } from "../../../../src/engine/rare-events/branch-plan.ts";
+import { sourceClasses } from "../../../../src/engine/rare-events/source-classes.ts";
 import { sampledPlacements } from "../../../../src/engine/trials/sampled-placements.ts";
 import { ReplicationPool } from "../../../../src/runner/pool/replication-pool.ts";
 import { ThreadCount, WORK_PER_THREAD } from "../../../../src/runner/pool/thread-count.ts";
@@ -48,7 +50,19 @@ describe("the number of threads", () => {
 
   test("allows during a pilot for the runs that follow", () => {
     const pilot = { ...taskOf(0, 4), model: 0, isTuning: true };
-    expect([1, 4].map((models) => countFor(models).wantedFor(pilot))).toEqual([1, 2]);
+    expect([1, 4, 8].map((models) => countFor(models).wantedFor(pilot))).toEqual([1, 1, 2]);
+  });
+
+  test("does not expect probes or a run to cost as much as the pilot before them", () => {
+    const plan = firstPlan(sourceClasses(model), model);
+    const count = new ThreadCount([model]);
+    count.observe({ ...taskOf(0, 1), model: 0, plan, isTuning: true }, WORK_PER_THREAD / 40);
+    const pilot = { ...taskOf(0, 50), model: 0, plan, isTuning: true };
+    const probes = { ...pilot, plan: { ...plan, probe: {} } };
+    const run = { ...pilot, isTuning: false };
+    expect([pilot, probes, run].map((task) => count.wantedFor(task))).toEqual([2, 1, 1]);
+    count.observe(probes, WORK_PER_THREAD / 40);
+    expect(count.wantedFor(probes)).toBe(2);
   });
 
   test("grows with the instances of a cluster, which make each event slower", () => {
