@@ -1,6 +1,6 @@
 /** Checks failures during planned work and scripted outages against closed forms. */
 import { expect } from "vitest";
-import { ciTest } from "../../support/cases.ts";
+import { ciTest, provedTest } from "../../support/cases.ts";
 import { runModel } from "./beyond-the-branch/run.ts";
 
 const YEAR = 31_536_000;
@@ -12,13 +12,21 @@ ${outage}`;
 const DIP = "mtbf: 12 per year, repair: 1m";
 const rate = 12 / YEAR;
 const twoDips = 2 * 12 * rate * 60 * 7230;
+const INSPECTION = feeds(DIP, "2h", "changes: {inspection: {to: feed, every: 1y, takes: 2h}}");
+const duringInspections = twoDips + 2 * 7200 * rate * 7260;
+const UPDATE = `
+clusters:
+  c:
+    platform: plain
+    hosts: {h: 2}
+    instances: {web: {count: 2, apart: host, failures: {crash: {mtbf: 30d, repair: 2m}}}}
+changes: {u: {to: web, every: 90d, takes: 30m}}
+services: {s: {needs: 1 of web}}`;
+// The end of an update cuts short a crash in its last two minutes.
+const duringUpdates = YEAR * (120 / 2_592_000) ** 2 + (8 * (1800 * 120 - 120 ** 2 / 2)) / 2_592_000;
 
 ciTest.each([
-  [
-    "an inspection of a domain",
-    feeds(DIP, "2h", "changes: {inspection: {to: feed, every: 1y, takes: 2h}}"),
-    twoDips + 2 * 7200 * rate * 7260,
-  ],
+  ["an inspection of a domain", INSPECTION, duringInspections],
   [
     "a scripted outage",
     feeds(DIP, "2h", "script: [{at: 100d, fail: feed-1, for: 2h}]"),
@@ -41,20 +49,16 @@ clusters:
 services: {s: {needs: 1 of a + b}}`,
     720 * rate * 60 + 4 * 3600 * rate * 60,
   ],
-  [
-    "an update of VMs",
-    `
-clusters:
-  c:
-    platform: plain
-    hosts: {h: 2}
-    instances: {web: {count: 2, apart: host, failures: {crash: {mtbf: 30d, repair: 2m}}}}
-changes: {u: {to: web, every: 90d, takes: 30m}}
-services: {s: {needs: 1 of web}}`,
-    // The end of an update cuts short a crash in its last two minutes.
-    YEAR * (120 / 2_592_000) ** 2 + (8 * (1800 * 120 - 120 ** 2 / 2)) / 2_592_000,
-  ],
+  ["an update of VMs", UPDATE, duringUpdates],
 ])("30 replications find the failures during %s", async (_, text, exact) => {
   const { metric } = await runModel(text, { seed: "4" });
   expect(Math.abs(metric("downtime_per_year").estimate / exact - 1)).toBeLessThan(0.05);
+});
+
+provedTest.each([
+  ["an inspection of a domain", INSPECTION, duringInspections],
+  ["an update of VMs", UPDATE, duringUpdates],
+])("1,000 replications estimate the downtime during %s within 0.5 percent", async (_, text, exact) => {
+  const { metric } = await runModel(text, { seed: "4", replications: 1000 });
+  expect(Math.abs(metric("downtime_per_year").estimate / exact - 1)).toBeLessThan(0.005);
 });
