@@ -51,8 +51,12 @@ export function isSinglePoint({ code }: Warning): boolean {
   return ["single-point-of-failure", "single-storage-array", "more-single-points"].includes(code);
 }
 
-/** Returns 0 for a design that cannot work, 1 for a single point of failure, and 2 for other warnings. */
+/**
+ * Returns 0 for a design that cannot work, 1 for a single point of failure, and 2 for other warnings. An
+ * interruption precedes them all, because nothing else in a summary shows that it is partial.
+ */
 function urgencyOf(warning: Warning): number {
+  if (warning.code === "interrupted") return -1;
   if (["unplaced-instances", "start-cycle", "never-repaired", "no-services"].includes(warning.code)) return 0;
   return isSinglePoint(warning) ? 1 : 2;
 }

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Result } from "../../../../src/metrics/estimates/result.ts";
 import { renderMarkdown } from "../../../../src/report/document/markdown.ts";
 import { validateViews } from "../../../../src/report/views/validate.ts";
-import { warningLines } from "../../../../src/report/views/warnings.ts";
+import { firstWarnings, warningLines } from "../../../../src/report/views/warnings.ts";
 import { toWarning, type Warning } from "../../../../src/warnings/warning.ts";
 
 /** Returns the warning lines of the scenarios s1, s2 and so on, which have the given warnings. */
@@ -90,4 +90,16 @@ test("validate prints a warning that files share after the last file, and the ot
   expect(a + c).not.toContain("Nothing is in");
   expect(b).toContain("b.yaml:3:5 domains: Nothing is in attic");
   expect(shared).toContain("In a.yaml, c.yaml: line 3:5 domains: Nothing is in lab");
+});
+
+test("keeps an interruption on a screen that has room for only one warning", () => {
+  const diagnostics = [
+    toWarning({ code: "no-services", parts: [] }),
+    unused("lab"),
+    toWarning({ code: "interrupted", parts: [], figures: { finished: 117, asked: 600 } }),
+  ];
+  const runs = [{ run: { scenario: { name: "s1" }, diagnostics } }] as unknown as Result[];
+  expect(firstWarnings(warningLines(runs, true), 2).map(({ text }) => text)).toEqual([
+    expect.stringMatching(/^The run was interrupted after 117 of 600 replications\./),
+  ]);
 });
