@@ -6,7 +6,7 @@ import { readPresentSite } from "../import/present/site.ts";
 import { UsageError } from "../usage-error.ts";
 
 export interface WhatIfOptions {
-  /** The real names of the nodes, hosts or places to drain, in order. */
+  /** The real names of the nodes, hosts or locations to drain, in order. */
   readonly drain?: readonly string[];
   /** The real names of those that fail together, after the drains. */
   readonly fail?: readonly string[];
@@ -29,7 +29,7 @@ export async function whatif(
   return answerQuestion(site, { drains, failures });
 }
 
-/** Says what a drain and a failure do for each node, host and place in the exports `files`. */
+/** Says what a drain and a failure do for each node, host and location in the exports `files`. */
 export async function whatifTable(
   files: readonly string[],
   onProgress?: (done: number, of: number) => void,

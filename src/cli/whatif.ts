@@ -19,8 +19,8 @@ export function register(program: Command): void {
     .command("whatif")
     .description("say whether a node, host or rack can be taken down now")
     .argument("<files...>", "exports, or folders of exports, as for quorate import")
-    .option("--drain <name>", "drain this node, host or place (repeatable)", collect)
-    .option("--fail <name>", "fail this node, host or domain after the drains (repeatable)", collect)
+    .option("--drain <name>", "drain this node, host or location (repeatable)", collect)
+    .option("--fail <name>", "fail this node, host or location after the drains (repeatable)", collect)
     .addOption(new Option("--markdown", "print the whole answer as Markdown").conflicts("json"))
     .option("--json", "print the answer as one JSON object")
     .option("-q, --quiet", "do not show progress")
@@ -31,7 +31,7 @@ export function register(program: Command): void {
 const HELP = `
 The exit code is 0 if the verdict is safe, and 99 if it is unsafe or unknown.
 Without --drain and --fail, the command prints a row for each node, host and
-place, and exits with 0. It writes no files.
+location, and exits with 0. It writes no files.
 
 Examples:
   quorate init --sample tutorial

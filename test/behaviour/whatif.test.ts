@@ -42,6 +42,13 @@ describe("a Kubernetes node", () => {
   const quota = (pods) =>
     object("ResourceQuota", "small", { spec: { hard: { pods } }, status: { used: { pods: "2" } } });
 
+  test("exposes a workload whose pods all end up on the only other node", async () => {
+    const files = write({ "cluster.json": list([...NODES.slice(0, 2), ...web]) });
+    expect(textsOf(await whatif(files, { drain: ["n1"] }), "exposed")).toEqual([
+      "default/web has 2 of 2 pods afterward, but several share a host, so the loss of n2 would stop it.",
+    ]);
+  });
+
   test.each([
     ["6Gi", "safe"],
     ["6145Mi", "unsafe"],
@@ -152,7 +159,7 @@ crm,poweredOn,2,8192,False,[san] c/c.vmx,prod,esx-3
   test("takes no VM while it is in maintenance", async () => {
     const answer = await whatif(site(), { drain: ["esx-3", "esx-1", "esx-2"] });
     expect(textsOf(answer, "blocked")).toContain(
-      "crm has nowhere to run: 2 hosts are out of service, 1 is in maintenance.",
+      "crm has nowhere to run: 2 other hosts are out of service, 1 is in maintenance.",
     );
   });
 

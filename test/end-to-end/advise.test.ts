@@ -40,7 +40,7 @@ describe("advice on a site with one switch per rack", () => {
     );
     expect(text).toContain("Set-Cluster -HAIsolationResponse PowerOff");
     expect(text).toMatch(
-      /The saving is lost at \d+ events a year in which a rack loses only its management network/,
+      /The saving would be canceled by \d+ events a year in which a rack loses only its management network/,
     );
     expect(text).toContain("meets every SLO: step 1.");
     expect(text).toContain(`quorate compare ${FOLDER}/advised.yaml`);

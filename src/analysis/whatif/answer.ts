@@ -59,7 +59,7 @@ export interface WhatIfAnswer {
 }
 
 export interface WhatIfTable {
-  /** One row for each node, host and place, worst first. */
+  /** One row for each node, host and location, worst first. */
   readonly rows: readonly {
     readonly name: string;
     readonly kind: string;

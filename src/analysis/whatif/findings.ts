@@ -215,13 +215,10 @@ export function exposures({ site, simulation, watch }: ProbeScene): WhatIfFindin
     );
     if (up.length < need || (fatal.length === 0 && left.length >= need)) return [];
     const count = `has ${left.length} of ${members.length} ${noun}${left.length < up.length ? " once the drained nodes are off" : " afterward"}`;
-    return [
-      finding(
-        "exposed",
-        name,
-        `${count}, ${left.length < need ? "which stops it" : `and the loss of ${nameList(fatal, NAMES_MAX, " or ")} would stop it`}`,
-      ),
-    ];
+    if (left.length < need) return [finding("exposed", name, `${count}, which stops it`)];
+    const link = left.length > need ? "but several share a host, so" : "and";
+    const loss = `the loss of ${nameList(fatal, NAMES_MAX, " or ")} would stop it`;
+    return [finding("exposed", name, `${count}, ${link} ${loss}`)];
   };
   const ofWorkloads = [...watch.fewest.keys()].flatMap((group) => {
     const replicas = simulation.mechanisms.kubernetes?.pods.replicasOf[group] ?? [];

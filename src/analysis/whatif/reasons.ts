@@ -73,5 +73,5 @@ export function vmReason({ site, simulation }: ProbeScene, vm: number): string |
   });
   return refusals.length < others.length
     ? undefined
-    : `has nowhere to run: ${counted("host", refusals) || "its cluster has no other host"}`;
+    : `has nowhere to run: ${counted("other host", refusals) || "its cluster has no other host"}`;
 }

@@ -23,5 +23,5 @@ export function targetNamed({ targets }: PresentSite, name: string): SiteTarget 
     near.length > 0
       ? `did you mean ${near.map((each) => JSON.stringify(each)).join(" or ")}?`
       : listed(targets.map((target) => target.name));
-  throw new UsageError(`the exports have no node, host or place ${JSON.stringify(name)}; ${hint}`);
+  throw new UsageError(`the exports have no node, host or location ${JSON.stringify(name)}; ${hint}`);
 }

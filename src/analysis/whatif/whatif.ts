@@ -11,7 +11,7 @@ export function answerQuestion(site: PresentSite, question: WhatIfQuestion): Wha
   return { ...answerAll(site, [question])[0], already: alreadyBroken(site) };
 }
 
-/** Drains and fails each node, host and place in turn. */
+/** Drains and fails each node, host and location in turn. */
 export function answerTable(site: PresentSite, onProgress?: (done: number, of: number) => void): WhatIfTable {
   const targets = site.targets.filter(({ hosts }) => hosts.length > 0);
   const questions = targets.flatMap((target) => [

@@ -69,7 +69,7 @@ export function whatifView(
 
 export function whatifTableView({ rows, already }: WhatIfTable, isWhole: boolean): Document {
   return {
-    title: "What if you drain or lose each node, host or place?",
+    title: "What if you drain or lose each node, host or location?",
     blocks: [
       table("The verdict on a drain and on a failure, worst first", rows, [
         ["name", ({ name }) => name],

@@ -103,7 +103,7 @@ export class ClusterVolumes {
         "workload",
       ],
       (workloads) =>
-        `Every node can attach the volumes of ${workloads}. To detect zonal and local volumes, add the output of "kubectl get pv,storageclass -o json".`,
+        `The import assumes that every node can attach the volumes of ${workloads}. To detect zonal and local volumes, add the output of "kubectl get pv,storageclass -o json".`,
       { id: "volume-reach", key: "storage" },
     );
     return {
