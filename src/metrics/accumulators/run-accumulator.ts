@@ -10,7 +10,7 @@ import {
   type LastingFindings,
   unfollowedEffects,
 } from "../../engine/rare-events/lasting-effects.ts";
-import { regularCauses } from "../../engine/rare-events/regular-causes.ts";
+import { regularChances } from "../../engine/rare-events/regular-causes.ts";
 import { type SourceClass, sourceClasses } from "../../engine/rare-events/source-classes.ts";
 import type { Cost } from "../../model/cost.ts";
 import type { Hours } from "../../model/hours.ts";
@@ -81,8 +81,8 @@ export interface ModelSummary {
    */
   readonly softwareCauses?: readonly number[];
   readonly sources?: readonly SourceClass[];
-  /** The indexes in `causes` of the frequent causes with wear-out or a calendar. */
-  readonly regularCauses?: readonly number[];
+  /** For each of `causes`, its chance of striking if it has wear-out or a calendar, and otherwise 0. */
+  readonly regularChances?: readonly number[];
   /** For each service, the lasting effects that only natural failures show. */
   readonly lastingEffects?: readonly (readonly LastingEffect[])[];
   /** The business hours of the first repair crew in the scenario. */
@@ -128,7 +128,7 @@ export function summarizeModel(model: Model, findings: LastingFindings = {}): Mo
         : each,
     ),
     lastingEffects: model.services.map(({ name }) => effects.filter(({ service }) => service === name)),
-    regularCauses: regularCauses(model),
+    regularChances: regularChances(model),
     hours: model.crews[0]?.hours,
     parts: partNames(model),
     levels: levelsOf(model),

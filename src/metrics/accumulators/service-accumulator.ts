@@ -4,6 +4,7 @@
  */
 
 import type { LastingEffect } from "../../engine/rare-events/lasting-effects.ts";
+import { REGULAR_CHANCE } from "../../engine/rare-events/tuning.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { RecoveryObjective, Service } from "../../model/services.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
@@ -14,6 +15,7 @@ import { Exceedances } from "./exceedances.ts";
 import { LossAccumulator } from "./loss-accumulator.ts";
 import { NumberList } from "./number-list.ts";
 import { OutageLog, UNPLANNED } from "./outage-log.ts";
+import { type ShareLimit, shareLimitsOf } from "./share-limits.ts";
 import { YearlyDowntime } from "./yearly-downtime.ts";
 
 /**
@@ -66,13 +68,14 @@ export class ServiceAccumulator {
    * sampling injects an extra failure.
    */
   hasBranches = false;
-  /** The frequent root causes with wear-out or a calendar. */
-  regularCauses: readonly number[] = [];
+  /** For each root cause, its chance of striking if it has wear-out or a calendar, and otherwise 0. */
+  regularChances: readonly number[] = [];
+  readonly shareLimits: readonly ShareLimit[];
   /** The outage lengths at which the service's SLOs on years and windows are breached, and Infinity. */
   readonly limits: readonly number[];
   /**
-   * For each of `limits`, the weighted downtime with outages capped there: in all, from `regularCauses`, and
-   * from those in branches.
+   * For each of `limits`, the weighted downtime with outages capped there: in all, from frequent causes with
+   * wear-out or a calendar, and from those in branches.
    */
   readonly capped: readonly { all: number; regular: number; forced: number }[];
   /** Whether the rows of unforced.arrow are added, so that `unforced` is complete. */
@@ -99,6 +102,7 @@ export class ServiceAccumulator {
       Math.max(1, limit),
     );
     this.capped = this.limits.map(() => ({ all: 0, regular: 0, forced: 0 }));
+    this.shareLimits = shareLimitsOf([...yearly, ...budgets]);
     this.losses = hasData && new LossAccumulator(warmUp, horizon, outagesMax);
     this.recovery = recovery.map((slo) => ({
       slo,
@@ -142,13 +146,17 @@ export class ServiceAccumulator {
   ): void {
     if (branch === NONE) this.yearly.addOutage(start, duration);
     else this.hasBranches = true;
-    for (let i = 0; this.regularCauses.length > 0 && i < this.limits.length; i++) {
+    const chance = this.regularChances[cause] ?? 0;
+    for (let i = 0; i < this.limits.length; i++) {
       const seconds = weight * Math.min(duration, this.limits[i]);
       this.capped[i].all += seconds;
-      if (!this.regularCauses.includes(cause)) continue;
+      if (chance <= REGULAR_CHANCE) continue;
       this.capped[i].regular += seconds;
       if (branch !== NONE) this.capped[i].forced += seconds;
     }
+    for (const limit of this.shareLimits)
+      if (branch !== NONE && chance > limit.leastChance)
+        limit.regular += weight * Math.min(duration, limit.budget);
     this.outages.addOutage(start, duration, isCensored, weight, branch, planned);
     for (const counted of this.counted) counted.addOutage(start, duration, weight, cause, planned);
     // An outage that outlasts a script has no known end, so it cannot show that an RTO is met.

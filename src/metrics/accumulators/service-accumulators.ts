@@ -14,7 +14,7 @@ export interface ObservedModel {
   readonly services: readonly (AccumulatedService & Partial<Pick<Service, "terms">>)[];
   /** The classes of similar failures that importance sampling injects. */
   readonly sources?: readonly SourceClass[];
-  readonly regularCauses?: readonly number[];
+  readonly regularChances?: readonly number[];
   /** For each service, the lasting effects that only natural failures show. */
   readonly lastingEffects?: readonly (readonly LastingEffect[])[];
   /** The time at which observation begins in each replication, in seconds. */
@@ -42,7 +42,7 @@ export class ServiceAccumulators {
    * outages of each.
    */
   constructor(
-    { services, warmUp, horizon, sources = [], lastingEffects = [], regularCauses = [] }: ObservedModel,
+    { services, warmUp, horizon, sources = [], lastingEffects = [], regularChances = [] }: ObservedModel,
     numbers?: readonly number[],
     outagesMax?: number,
   ) {
@@ -56,7 +56,7 @@ export class ServiceAccumulators {
     for (const [service, accumulator] of this.#byNumber.entries()) {
       if (accumulator === undefined) continue;
       accumulator.synthesisEffort = Math.min(1, FULL_EFFORT_SLOS / slos);
-      accumulator.regularCauses = regularCauses;
+      accumulator.regularChances = regularChances;
       accumulator.lastingEffects = lastingEffects[service] ?? [];
       accumulator.overcountedShare = () =>
         accumulator.hasBranches ? unseenShare(sources, horizon, accumulator.replications) : 0;

@@ -67,3 +67,47 @@ ciTest("a placement that is the same in every replication keeps its synthesized 
   const { metric } = await runModel(pair("99%", "rack"));
   expect(metric("share_of_years_without_outage").method).not.toContain("unforced");
 });
+
+/** The VM cannot move, and starts on the one host of `hosts` that depends on the failing row. */
+const unlucky = (hosts: number, mtbf: string, objective: string) => `
+domains: {bad: {kind: row, failures: {f: {mtbf: ${mtbf}, repair: 5h}}}, good: {kind: row}}
+clusters:
+  c:
+    platform: plain
+    hosts: {h: {count: ${hosts}, start: 0s, in: {bad: 1, good: ${hosts - 1}}}}
+    instances: {db: {count: 1, start: 0s, storage: local}}
+services: {s: {needs: db, objective: ${objective}}}`;
+
+const WEAR = `
+domains: {a: {kind: row, failures: {wear: {lifetime: {weibull: {shape: 4, mean: 2.1y}}, repair: 5h}}}}
+clusters: {c: {platform: plain, hosts: {h: 1}}}
+services: {s: {needs: a, objective: {availability: 99.9%, years: 99.97%}}}`;
+
+const rareRelease = (objective: string) => release(objective).replace("10%", "3%");
+
+// Each of these SLOs on availability tolerates one outage a year, but not two.
+ciTest.each([
+  ["a rarely bad release", rareRelease("{availability: 99.95%, years: 99.99%}"), 1],
+  ["a rarely bad release and windows", rareRelease("{availability: 99.5%, window: 30d, years: 99.99%}"), 1],
+  // Two lifetimes of shape 4 fit into a year with a chance of about p^2 * 4! * 4! / 8!, where p is 0.035.
+  ["rare wear-out", WEAR, 1 - 0.035 ** 2 / 70],
+  [
+    "a placement with rare outages",
+    unlucky(3, "10y", "{availability: 99.9%, years: 99.9%}"),
+    1 - (1 - 1.1 * Math.exp(-0.1)) / 3,
+  ],
+  ["a rare placement and an RTO", unlucky(60, "1y", "{rto: 1h, years: 98.7%}"), 1 - (1 - Math.exp(-1)) / 60],
+])("300 unforced years leave a strict SLO undecided with %s", async (_, text, exact) => {
+  const { run, metric } = await runModel(text, { replications: 300 });
+  expect(run.objectives.at(-1)?.verdict).toBe("undecided");
+  expect(metric("years_keeping").method).toContain("unforced");
+  expect(metric("years_keeping").lower).toBeLessThanOrEqual(exact);
+  expect(metric("years_keeping").upper).toBeGreaterThanOrEqual(exact);
+});
+
+ciTest("synthesized years decide a strict SLO if redundancy hides the wear-out", async () => {
+  const redundant = WEAR.replace("kind: row,", "kind: row, count: 2,").replace("needs: a", "needs: 1 of a");
+  const { run, metric } = await runModel(redundant);
+  expect(run.objectives.at(-1)?.verdict).toBe("met");
+  expect(metric("years_keeping").method).not.toContain("unforced");
+});

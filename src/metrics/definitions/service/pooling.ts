@@ -11,6 +11,7 @@ import { grouped } from "../../../text/format/grouped.ts";
 import { YEAR } from "../../../text/units.ts";
 import type { Exceedances } from "../../accumulators/exceedances.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
+import type { ShareLimit } from "../../accumulators/share-limits.ts";
 import type { IntervalOptions } from "../estimators.ts";
 import { exceedanceChance } from "./exceedance-chance.ts";
 
@@ -25,8 +26,11 @@ const REGULAR_SHARE_MAX = { all: 0.2, forced: 0.01 };
  */
 const DISPERSION_MAX = { sampling: 2, ofYears: 0.1 };
 
-/** Below this rate per year, the chance of at least one event is about the rate, however they are spaced. */
-const RARE_EXCEEDANCES = 0.02;
+/**
+ * Below these rates per year, the chance of at least one event is about the rate, however they are spaced.
+ * `mean` is the rate of all replications, and `concentrated` that of the replications in which they occur.
+ */
+const RARE_EXCEEDANCES = { mean: 0.02, concentrated: 0.2 };
 
 const APPROXIMATE = "; approximate, widened to cover the unforced years";
 const COUNTED = "; counted in the unforced years";
@@ -50,18 +54,43 @@ export function unpooled(
       capped.some(
         ({ all, regular, forced }) =>
           regular > REGULAR_SHARE_MAX.all * all && forced > REGULAR_SHARE_MAX.forced * all,
-      ) || caps.some((cap) => isOverdispersed(accumulator, cap, uncertainty));
+      ) ||
+      caps.some((cap) => {
+        const { excess, poisson } = dispersionOf(accumulator, cap, uncertainty);
+        return excess > DISPERSION_MAX.ofYears * poisson;
+      }) ||
+      accumulator.shareLimits.some((limit) => pairError(accumulator, limit, uncertainty) > limit.tolerance);
     known.set(accumulator, { replications, isUnsafe });
   }
   return known.get(accumulator)?.isUnsafe ? accumulator.unforced : undefined;
 }
 
-/** Returns whether replications with the same parameters differ much in their branches' capped downtime. */
-function isOverdispersed(
+/**
+ * Bounds the breaches per year that pooling adds or misses by miscounting pairs of outages. With r outages a
+ * year, it adds r^2 / 2 pairs for a regular cause, and misses half the variance of r between replications. A
+ * pair needs outages of about half the budget, so r is at most twice their capped downtime over the budget.
+ */
+function pairError(
+  accumulator: ServiceAccumulator,
+  { budget, regular }: ShareLimit,
+  uncertainty: ParameterUncertainty,
+): number {
+  const perYear = YEAR / accumulator.observed;
+  const mean = (perYear * regular) / accumulator.replications;
+  const { excess } = dispersionOf(accumulator, budget, uncertainty);
+  return (2 * Math.max(mean * mean, perYear * excess)) / (budget * budget);
+}
+
+/**
+ * Returns two variances of the branches' downtime, with outages capped at `cap`. `poisson` is that of one
+ * replication of a Poisson process. `excess` is what the differences between replications with the same
+ * parameters add, or 0 if sampling explains them. Their ratio holds for a year.
+ */
+function dispersionOf(
   { outages, observed }: ServiceAccumulator,
   cap: number,
   { isNone }: ParameterUncertainty,
-): boolean {
+): { readonly excess: number; readonly poisson: number } {
   const [durations, weights, branches, indexes] = [
     outages.durations,
     outages.weights,
@@ -85,10 +114,8 @@ function isOverdispersed(
     members.length < 2 ? [] : variance(momentsOf(members.map((replication) => totals[replication]))),
   );
   const between = momentsOf(variances).mean;
-  return (
-    between > DISPERSION_MAX.sampling * sampling &&
-    ((between - sampling) * YEAR) / observed > DISPERSION_MAX.ofYears * poisson
-  );
+  const excess = between > DISPERSION_MAX.sampling * sampling ? ((between - sampling) * YEAR) / observed : 0;
+  return { excess, poisson };
 }
 
 /** Widens a `synthesized` figure to cover the `unforced` one, whose estimate it takes if the two conflict. */
@@ -122,7 +149,11 @@ export function unpooledExceedances(
   pick: (from: ServiceAccumulator) => Exceedances,
   uncertainty: ParameterUncertainty,
 ): Exceedances | undefined {
-  const isFrequent = momentsOf(pick(accumulator).branched.values()).mean >= RARE_EXCEEDANCES;
+  const rates = pick(accumulator).branched.values();
+  const { mean } = momentsOf(rates);
+  const isFrequent =
+    mean >= RARE_EXCEEDANCES.mean ||
+    momentsOf(rates.map((rate) => rate * rate)).mean > RARE_EXCEEDANCES.concentrated * mean;
   const unforced = isFrequent ? unpooled(accumulator, uncertainty) : undefined;
   return unforced && pick(unforced);
 }
