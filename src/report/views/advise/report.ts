@@ -155,7 +155,7 @@ function costFigure(advice: Advice): Blocks {
     figure(title, () => drawCosts(chart)),
     text(
       quiet(
-        "The line follows the plan. Letters are alternatives, each applied alone. Bars show the interval of each saving.",
+        "The line follows the plan, so each numbered point includes the steps before it. Letters are alternatives, each applied alone. Bars show the interval of each saving.",
       ),
     ),
     table("The points of the chart", points, [
@@ -165,7 +165,7 @@ function costFigure(advice: Advice): Blocks {
         (point) =>
           point === start ? totalText(point.downtime) : changeText(point.downtime - start.downtime),
       ],
-      [isPriced ? axis : "kind", ({ cost }) => costText(cost)],
+      [axis, ({ cost }) => costText(cost)],
     ]),
   ];
 }
