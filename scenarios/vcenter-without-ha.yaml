@@ -11,9 +11,9 @@
 # keep running, but cannot be changed for hours per year.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.999999029 % (99.999999001 to 99.999999063 %)
-#   worker-capacity: available 99.9999999997 % (99.9999999997 to 99.9999999998 %)
-#   management-plane: available 99.9152 % (99.9143 to 99.9164 %)
+#   kubernetes-api: available 99.999999025 % (99.999998993 to 99.999999061 %)
+#   worker-capacity: available 99.9999999995 % (99.9999999992 to 99.9999999997 %)
+#   management-plane: available 99.9159 % (99.9147 to 99.9170 %)
 title: vCenter without high availability
 people:
   engineers: {count: 2}

@@ -77,7 +77,7 @@ export function hazardSentence({ hazard }: AdvisedChange): string | undefined {
   if (rate === 0) return `It adds downtime if ${event}.`;
   const rare = rate > 0.75 ? "one event a year" : `one event in ${rough(1 / rate, PLAIN)} years`;
   const events = rate >= 1.5 ? `${rough(rate, PLAIN)} events a year` : rare;
-  return `The saving would be canceled by ${events} in which ${event}. The scenario has no such event.`;
+  return `The saving would be canceled by ${events} in which ${event}. The scenario has none.`;
 }
 
 /** Returns the outcome of a change in a few words. */
