@@ -66,6 +66,9 @@ describe("advice on a site with one switch per rack", () => {
     const { document } = parseHTML(page);
     expect(document.querySelector("h1")?.textContent).toContain("A <b>site</b>");
     expect(document.querySelector("svg title")?.textContent).toBe("Downtime against cost");
+    expect([...document.querySelectorAll("th")].map(({ textContent }) => textContent)).toContain(
+      "most expensive kind of change",
+    );
     expect(document.body.textContent).toContain(advice.plan[0].setting.text);
     expect((await quorate(["report", FOLDER], inFolder())).code).toBe(0);
     expect(read(FOLDER, "report.html")).toBe(page);
