@@ -1,4 +1,4 @@
-/** Describes what the SLOs on a share of years or windows tolerate, to judge whether years may be synthesized. */
+/** Describes how much error the SLOs on a share of years or windows tolerate in synthesized years. */
 import { openTime } from "../../model/hours.ts";
 import type { BudgetObjective } from "../../model/services.ts";
 import { YEAR } from "../../text/units.ts";
