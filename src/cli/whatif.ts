@@ -20,7 +20,7 @@ export function register(program: Command): void {
     .description("say whether a node, host or rack can be taken down now")
     .argument("<files...>", "exports, or folders of exports, as for quorate import")
     .option("--drain <name>", "drain this node, host or location (repeatable)", collect)
-    .option("--fail <name>", "fail this node, host or location after the drains (repeatable)", collect)
+    .option("--fail <name>", "fail this node, host or domain after the drains (repeatable)", collect)
     .addOption(new Option("--markdown", "print the whole answer as Markdown").conflicts("json"))
     .option("--json", "print the answer as one JSON object")
     .option("-q, --quiet", "do not show progress")

@@ -26,7 +26,7 @@ ciTest("a time limit interrupts a run, which then passes no gate", async () => {
 
 ciTest("the default run of a starter is too short for a second thread", async () => {
   expect((await quorate("init starter.yaml --platform kubevirt".split(" "), inFolder())).code).toBe(0);
-  // Within this process, a command starts all the threads that it may.
+  // The helper `run` forces every thread to start, so this command needs its own process.
   const { stdout } = await finished(start("run starter.yaml -q --workers 2 --json".split(" "), inFolder()));
   expect(JSON.parse(stdout).timing.workers).toBe(1);
 });

@@ -87,8 +87,8 @@ const rareRelease = (objective: string) => release(objective).replace("10%", "3%
 
 // Each of these SLOs on availability tolerates one outage a year, but not two.
 ciTest.each([
-  ["a rarely bad release", rareRelease("{availability: 99.95%, years: 99.99%}"), 1],
-  ["a rarely bad release and windows", rareRelease("{availability: 99.5%, window: 30d, years: 99.99%}"), 1],
+  ["rare bad releases", rareRelease("{availability: 99.95%, years: 99.99%}"), 1],
+  ["rare bad releases and windows", rareRelease("{availability: 99.5%, window: 30d, years: 99.99%}"), 1],
   // Two lifetimes of shape 4 fit into a year with a chance of about p^2 * 4! * 4! / 8!, where p is 0.035.
   ["rare wear-out", WEAR, 1 - 0.035 ** 2 / 70],
   [

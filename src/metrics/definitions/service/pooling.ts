@@ -66,9 +66,9 @@ export function unpooled(
 }
 
 /**
- * Bounds the breaches per year that pooling adds or misses by miscounting pairs of outages. With r outages a
- * year, it adds r^2 / 2 pairs for a regular cause, and misses half the variance of r between replications. A
- * pair needs outages of about half the budget, so r is at most twice their capped downtime over the budget.
+ * Estimates the breaches per year that pooling adds or misses by miscounting pairs of outages. With r outages
+ * a year, it adds r^2 / 2 pairs for a regular cause, and misses half the variance of r between replications.
+ * Two outages breach if each takes half the budget, so r is taken as twice the capped downtime per budget.
  */
 function pairError(
   accumulator: ServiceAccumulator,
