@@ -1,16 +1,20 @@
 /**
- * Runs the simulations that a run needs after its replications. A worker thread does them several times
+ * Runs the simulations that a run needs besides its replications. A worker thread does them several times
  * faster than the main thread, because it has already optimized the engine's code.
  */
+
 import type { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
+import { type SurveyedOutage, surveyOutages } from "../src/engine/rare-events/outage-survey.ts";
 import { type SampledPlacement, sampledPlacements } from "../src/engine/trials/sampled-placements.ts";
 import type { Model } from "../src/model/model.ts";
+import { structureOf } from "../src/model/structure.ts";
 import { findPath, type PathRequest, type RecordedPath, recordPath } from "./sample-paths.ts";
 import { type TaskFailure, toTaskFailure } from "./task.ts";
 
 /** A task for the model with index `model` in the worker setup. */
 export type ClosingTask = { readonly model: number } & (
   | { readonly kind: "placements"; readonly count: number }
+  | { readonly kind: "survey" }
   | {
       readonly kind: "path";
       /** The request has a model only if uncertain parameters make it differ from the one in the setup. */
@@ -18,7 +22,7 @@ export type ClosingTask = { readonly model: number } & (
     }
 );
 
-export type ClosingValue = readonly SampledPlacement[] | RecordedPath | undefined;
+export type ClosingValue = readonly SampledPlacement[] | readonly SurveyedOutage[] | RecordedPath | undefined;
 
 /** Runs `task` for `model`. `branching` returns the thread's simulation of that model. */
 export function runClosingTask(
@@ -28,6 +32,7 @@ export function runClosingTask(
 ): { readonly ok: true; readonly value: ClosingValue } | TaskFailure {
   try {
     if (task.kind === "placements") return { ok: true, value: sampledPlacements(model, task.count) };
+    if (task.kind === "survey") return { ok: true, value: surveyOutages(structureOf(model)) };
     const request = { ...task.request, model: task.request.model ?? model };
     const path = findPath(request, request.model === model ? branching : undefined);
     return { ok: true, value: path && recordPath(request.model, path) };

@@ -2,6 +2,7 @@
 
 import { join } from "node:path";
 import { withWholeOutageCounts } from "../compat/storage/old-columns.ts";
+import type { SurveyedOutage } from "../engine/rare-events/outage-survey.ts";
 import { adoptPlacements } from "../engine/trials/sampled-placements.ts";
 import { RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
 import { shareOfTime } from "../metrics/definitions/estimators.ts";
@@ -9,6 +10,7 @@ import { estimate } from "../metrics/estimates/estimate.ts";
 import { inputRows } from "../metrics/estimates/inputs.ts";
 import { metricRows } from "../metrics/estimates/metric-rows.ts";
 import type { Estimates, Result } from "../metrics/estimates/result.ts";
+import { hasUnseenFailures, unseenFinding, unseenWarnings } from "../metrics/estimates/unseen-warnings.ts";
 import { warningsOf } from "../metrics/estimates/warnings.ts";
 import type { Model } from "../model/model.ts";
 import { hasObjective } from "../model/services.ts";
@@ -20,12 +22,13 @@ import type { Table } from "../tables/table.ts";
 import { CUT_SETS, IMPORTANCE, INPUTS, METRICS, RISKS } from "../tables/tables.ts";
 import { YEAR } from "../text/units.ts";
 import { placementsExamined } from "../warnings/fatal-losses.ts";
+import type { Warning } from "../warnings/warning.ts";
 import { finishFolder } from "./finish-folder.ts";
 import { runManifest } from "./manifest.ts";
 import type { SamplingSetup } from "./method.ts";
 import type { RunnerOptions } from "./options.ts";
 import { replan } from "./pilot.ts";
-import { withDegradedSlos, withRecoverySlos, withUnforcedYears } from "./plan.ts";
+import { withDegradedSlos, withRecoverySlos, withUnbreachedSlos, withUnforcedYears } from "./plan.ts";
 import { awaitedLater } from "./pool/in-order.ts";
 import { secondsSince } from "./pool/progress.ts";
 import { replicate } from "./pool/replicate.ts";
@@ -58,6 +61,8 @@ export interface FinishedRun {
 /** A run whose sampling method and initial size have been determined. */
 export interface PlannedRun extends CompiledScenario {
   readonly sampling: SamplingSetup;
+  /** The outages that a survey has found, if the run is plain. */
+  readonly surveyed?: readonly SurveyedOutage[];
   /** The initial number of replications. Undefined if the run was interrupted before that was determined. */
   readonly plan: Plan | undefined;
   /** The wall time spent choosing the sampling method and the number of replications, in seconds. */
@@ -89,7 +94,7 @@ export class ActiveRun {
     this.#run = run;
     this.plan = run.plan;
     this.accumulator = new RunAccumulator(
-      summarizeModel(model, run.sampling.runner.plan),
+      summarizeModel(model, run.sampling.runner.plan, run.surveyed),
       uncertaintyOf(options.seed, model),
     );
     const hasWholeCounts = model.legacy !== undefined && run.sampling.runner.plan === undefined;
@@ -149,14 +154,16 @@ export class ActiveRun {
     this.plan &&= withDegradedSlos(this.plan, accumulator, options.confidence);
     this.plan &&= withRecoverySlos(this.plan, accumulator, options.confidence);
     this.plan &&= withUnforcedYears(this.plan, accumulator, options.confidence);
+    this.plan &&= withUnbreachedSlos(this.plan, accumulator, options.confidence);
     return true;
   }
 
   /**
    * Returns the finished run: the estimates plus metadata such as the replication count and timing. Also
-   * saves both to the results folder, if there is one and at least one replication finished.
+   * saves both to the results folder, if there is one and at least one replication finished. `compared` names
+   * the services whose unseen failures have widened a difference between variants.
    */
-  async write(): Promise<FinishedRun> {
+  async write(compared: readonly string[] = []): Promise<FinishedRun> {
     const { accumulator, plan } = this;
     const { scenario, model, sampling, pilot, threads, options } = this.#run;
     const asked = plan?.replications ?? 0;
@@ -184,6 +191,7 @@ export class ActiveRun {
       plan,
       replications: { asked, finished },
       statisticalWarnings: [
+        ...this.#unseenWarnings(estimates, compared),
         ...(plan === undefined || finished < asked
           ? []
           : precisionWarnings(plan, estimates.services, sampling.leastReplications, this.#intervals)),
@@ -204,6 +212,17 @@ export class ActiveRun {
     if (folder !== undefined)
       await finishFolder(folder, result, scenario, model, sampling.runner.plan, await worst?.path);
     return { result, accumulator };
+  }
+
+  #unseenWarnings({ services }: Estimates, compared: readonly string[]): Warning[] {
+    const { model, services: accumulators } = this.accumulator;
+    const findings = services.flatMap((service, i) =>
+      hasUnseenFailures(service) || compared.includes(service.name)
+        ? unseenFinding(service.name, accumulators[i], model.causes)
+        : [],
+    );
+    const method = this.#run.sampling.plainBecause === undefined ? "requested" : "chosen";
+    return unseenWarnings(findings, { method });
   }
 
   /**

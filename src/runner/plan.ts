@@ -15,10 +15,11 @@ import {
 import { shareWithMargins } from "../metrics/definitions/service/lasting-margins.ts";
 import { REPLICATIONS_TO_DECIDE_MIN } from "../metrics/definitions/service/objective.ts";
 import { isFromUnforced, unpooled } from "../metrics/definitions/service/pooling.ts";
-import { slosOf } from "../metrics/definitions/service/thresholds.ts";
+import { type Slo, slosOf } from "../metrics/definitions/service/thresholds.ts";
 import { estimateService } from "../metrics/estimates/estimate.ts";
 import type { Model } from "../model/model.ts";
 import { hasObjective, type RecoveryObjective } from "../model/services.ts";
+import { normalQuantile } from "../statistics/distributions.ts";
 import { momentsOf } from "../statistics/moments.ts";
 import { log } from "../statistics/numerics/elementary.ts";
 import { HALVES } from "../statistics/uncertainty/parameter-samples.ts";
@@ -148,6 +149,34 @@ export function withUnforcedYears(plan: Plan, accumulator: RunAccumulator, confi
     return thresholds.some(({ verdict, reached }) => verdict === "undecided" && isFromUnforced(reached));
   });
   return isOpen ? withAtLeast(plan, GROWTH_MAX * replications) : plan;
+}
+
+/**
+ * Extends a run of the default size until it has counted enough years to confirm each SLO on a share of years
+ * or windows that it has never breached.
+ */
+export function withUnbreachedSlos(plan: Plan, accumulator: RunAccumulator, confidence: number): Plan {
+  const { model, services, uncertainty, replications } = accumulator;
+  if (plan.goal === undefined || !isDefaultGoal(plan.goal)) return plan;
+  const { maximum } = plan.goal;
+  const options = { confidence, uncertainty };
+  const z = normalQuantile((1 + confidence) / 2);
+  // Without a breach, Wilson's bound is below z^2 / n, and so is the rule of three.
+  const needOf = ({ limit }: Slo): number => Math.ceil((z * z) / limit);
+  const isWithinReach = (slo: Slo): boolean =>
+    (slo.measure === "years" || slo.measure === "windows") &&
+    slo.recovery === undefined &&
+    replications < needOf(slo) &&
+    needOf(slo) <= maximum;
+  const needs = model.services.flatMap((service, i) => {
+    if (!slosOf(service).some(isWithinReach)) return [];
+    const unavailability = shareWithMargins(services[i], "downtime", options);
+    const { thresholds } = estimateService(service, services[i], unavailability, confidence, options);
+    return thresholds
+      .filter((slo) => isWithinReach(slo) && slo.verdict === "undecided" && slo.reached?.estimate === 1)
+      .map(needOf);
+  });
+  return withAtLeast(plan, Math.max(0, ...needs));
 }
 
 /** The factor by which a run of the default size may exceed its limit on effort to confirm an RTO or RPO. */

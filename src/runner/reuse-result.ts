@@ -3,9 +3,9 @@
  * again.
  */
 
-import { rowsOf } from "../metrics/accumulators/columns.ts";
 import { dictionaries } from "../metrics/accumulators/row-validation.ts";
 import { storedRows } from "../metrics/accumulators/stored-rows.ts";
+import { rowsOf } from "../tables/batch-rows.ts";
 import type { ColumnBatch } from "../tables/table.ts";
 import { ACTIVITY, CHAINS, LOSSES, OUTAGES, PARTS } from "../tables/tables.ts";
 import type { CheckpointStore } from "./checkpoints/checkpoint-store.ts";

@@ -3,9 +3,9 @@
  * planned work, and only those with consequences are of interest.
  */
 
-import { batchOf, rowsOf } from "../metrics/accumulators/columns.ts";
 import type { Model } from "../model/model.ts";
 import { engineCause } from "../model/parts.ts";
+import { batchOf, rowsOf } from "../tables/batch-rows.ts";
 import type { ColumnBatch } from "../tables/table.ts";
 import { CHAINS, INCIDENTS, VIOLATIONS } from "../tables/tables.ts";
 

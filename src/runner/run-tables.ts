@@ -1,7 +1,6 @@
 /** Writes the tables that a run appends to as its replications finish. */
 
 import { join } from "node:path";
-import { batchOf } from "../metrics/accumulators/columns.ts";
 import { dictionaries } from "../metrics/accumulators/row-validation.ts";
 import type { Model } from "../model/model.ts";
 import { simulatesDataLoss } from "../model/services.ts";
@@ -9,6 +8,7 @@ import { makeFolders } from "../storage/folder/entries.ts";
 import { rewriteTable } from "../storage/rewrite-table.ts";
 import { TableWriter } from "../storage/table-writer.ts";
 import { withDowntimePerYear } from "../storage/yearly-downtime-column.ts";
+import { batchOf } from "../tables/batch-rows.ts";
 import { INPUTS } from "../tables/schemas/inputs.ts";
 import { METRICS } from "../tables/schemas/metrics.ts";
 import type { ColumnBatch, Table } from "../tables/table.ts";

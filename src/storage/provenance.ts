@@ -13,7 +13,7 @@ export const STORED_FORMAT = 12;
  * seed produce different numbers, and update the stored answers (docs/contributing/testing.md). Replications
  * from different engine versions are never mixed.
  */
-export const ENGINE_VERSION = 43;
+export const ENGINE_VERSION = 44;
 
 export interface Provenance {
   /** The package version. */

@@ -1,6 +1,9 @@
 /** Defines the wording of the warnings about services that a run left short of the target precision. */
+
 import { formatCount, pluralize } from "../text/format/format.ts";
 import { nameList } from "../text/format/name-list.ts";
+import { PLAIN, rough, TIME } from "../text/format/rough.ts";
+import { YEAR } from "../text/units.ts";
 
 /** The precision of some services, as relative half-widths of the confidence intervals of their downtime. */
 export interface ImprecisionFigures {
@@ -55,6 +58,11 @@ export const PRECISION_WARNINGS = {
       `${nameList(services, NAMES_MAX, " and ")}: This run may have missed ${causes}, which importance ` +
       `sampling cannot force, so the interval is widened. Use --replications ${BigInt(needed)} or more.`,
   },
+  "unseen-failure": {
+    description:
+      "Plain Monte Carlo has not seen a rare failure that could move the downtime beyond its interval.",
+    message: unseenFailureText,
+  },
   "unsampled-overlaps": {
     description:
       "A failure that cannot be forced removes redundancy, and the run seldom sees a second one meanwhile.",
@@ -72,7 +80,48 @@ export interface UnforcedFigures {
   readonly needed: number;
 }
 
+/** The most harmful failure that a plain run has not seen. */
+export interface UnseenFigures {
+  readonly cause: string;
+  /** Which outages from the cause are unseen. It may have had short ones, such as elections. */
+  readonly unseen: "all outages" | "long outages";
+  /** The number of further causes that have a large share of `downtime_per_year_s`. */
+  readonly other_causes: number;
+  /** The mean time between the unseen outages from the cause. */
+  readonly interval_s: number;
+  /** An upper bound on the downtime from all unseen failures. */
+  readonly downtime_per_year_s: number;
+  /** The replications in which ten such outages are expected. */
+  readonly needed: number;
+  /** Whether the user has asked for plain Monte Carlo, or the pilot has chosen it. */
+  readonly method: "requested" | "chosen";
+  /** Set in a sweep. A selection decides for itself how many replications a design gets. */
+  readonly designs?: "all" | "selected";
+}
+
 const NAMES_MAX = 3;
+
+function unseenFailureText(services: readonly string[], figures: UnseenFigures): string {
+  const {
+    cause,
+    unseen,
+    other_causes: others,
+    interval_s,
+    downtime_per_year_s,
+    needed,
+    method,
+    designs,
+  } = figures;
+  const subject = designs === undefined ? "The run" : "At least one design";
+  const outage = unseen === "long outages" ? "long outage" : "outage";
+  const culprit = others === 0 ? "It" : `With ${pluralize(others, "other cause")}, it`;
+  const replications = `--replications ${BigInt(needed)} or more${designs === "selected" ? " without --select" : ""}`;
+  return (
+    `${nameList(services, NAMES_MAX, " and ")}: ${subject} saw no ${outage} from "${cause}", which is expected ` +
+    `about once in ${rough(interval_s / YEAR, PLAIN)} y. ${culprit} could add up to ${rough(downtime_per_year_s, TIME)} a year, so the ` +
+    `interval is widened. ${method === "requested" ? "Omit --method plain, or use" : "Use"} ${replications}.`
+  );
+}
 
 /** Returns a sentence that names imprecise `services`, with the precision reached and the `cause`. */
 export function imprecisionText(

@@ -1,5 +1,4 @@
 import { repairWait } from "../../metrics/accumulators/assumed-downtime.ts";
-import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import { isOfOutage } from "../../metrics/accumulators/run-accumulator.ts";
 import { softwareCauses } from "../../model/infrastructure.ts";
 import type { Model } from "../../model/model.ts";
@@ -7,6 +6,7 @@ import { engineCause } from "../../model/parts.ts";
 import type { SiteFactors } from "../../model/site-factors.ts";
 import { failuresAmong } from "../../scenario/logs/statistics.ts";
 import { exp, log } from "../../statistics/numerics/elementary.ts";
+import { rowsOf } from "../../tables/batch-rows.ts";
 import { CHAINS } from "../../tables/schemas/chains.ts";
 import { OUTAGES } from "../../tables/schemas/outages.ts";
 import type { ColumnBatch } from "../../tables/table.ts";

@@ -9,6 +9,7 @@ import type { Result } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
 import { uncertaintyOf } from "../../model/uncertain-parameters.ts";
 import {
+  type ActiveRun,
   type CompiledScenario,
   type FinishedRun,
   type PlannedRun,
@@ -18,6 +19,7 @@ import type { SamplingSetup } from "../../runner/method.ts";
 import type { MultiRunOptions, RunnerOptions } from "../../runner/options.ts";
 import { initialPlan } from "../../runner/plan.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
+import { surveyIfPlain } from "../../runner/pool/replication-pool.ts";
 import { DEFAULT_PRECISION_GOAL, type Plan } from "../../runner/precision.ts";
 import { RunSession } from "../../runner/session.ts";
 import { completeFolder } from "../../storage/folder/checksums.ts";
@@ -25,7 +27,7 @@ import { removeIfEmpty } from "../../storage/folder/entries.ts";
 import { variantFolder } from "../../storage/folder/variant-folder.ts";
 import { writeRows } from "../../storage/write-rows.ts";
 import { DIFFERENCES } from "../../tables/tables.ts";
-import { compareVariants, type Difference } from "./comparison.ts";
+import { compareVariants, type Difference, servicesWithUnseenFailures } from "./comparison.ts";
 
 export interface ComparisonSetup extends MultiRunOptions {
   /** The baseline's name for each service that the other variants have renamed. */
@@ -61,15 +63,22 @@ export async function compareExperiment(
     const samplings = await session.tuneSampling(pool);
     const folder = job?.stage();
     const planned = await planForAll(samplings, variants, start, { ...options, folder });
-    const runs = planned.map((plannedRun, i) => session.addRun({ ...plannedRun, threads: pool.runner(i) }));
+    const surveys = await Promise.all(
+      planned.map(({ sampling }, i) => surveyIfPlain(pool.runner(i), sampling.runner.plan, options.signal)),
+    );
+    const runs = planned.map((plannedRun, i) =>
+      session.addRun({ ...plannedRun, surveyed: surveys[i], threads: pool.runner(i) }),
+    );
     const started = await simulateInStages(runs, job?.earlierReplications);
-    const finished: FinishedRun[] = [];
-    for (const run of started) finished.push(await run.write());
     const models = variants.map(({ model }) => model);
+    const differences = differencesOf(started, models, options);
+    const finished: FinishedRun[] = [];
+    for (const [i, run] of started.entries())
+      finished.push(await run.write(servicesWithUnseenFailures(differences, models[i].name)));
     const outcome: CompareOutcome = {
       runs: finished.map(({ result }) => result),
       notRun: variants.slice(finished.length).map(({ model }) => model.name),
-      differences: differencesOf(finished, models, options),
+      differences,
       interrupted: options.signal?.aborted ?? false,
       replaced: job?.replaces ?? false,
     };
@@ -135,13 +144,11 @@ function variantOptions({ model }: CompiledScenario, index: number, options: Mul
 }
 
 function differencesOf(
-  finished: readonly FinishedRun[],
+  runs: readonly ActiveRun[],
   models: readonly Model[],
   { seed, confidence, formerNames }: ComparisonSetup,
 ): Difference[] {
-  const records = finished
-    .map(({ accumulator }) => accumulator)
-    .filter(({ replications }) => replications > 0);
+  const records = runs.map(({ accumulator }) => accumulator).filter(({ replications }) => replications > 0);
   return compareVariants(records, confidence, uncertaintyOf(seed, ...models), models, formerNames);
 }
 

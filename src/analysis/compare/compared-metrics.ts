@@ -5,6 +5,7 @@ import type { ActivityColumn, RunAccumulator } from "../../metrics/accumulators/
 import { breachSharesOf, windowsOf } from "../../metrics/definitions/service/breach-chances.ts";
 import { chanceValues } from "../../metrics/definitions/service/exceedance-chance.ts";
 import type { WidenedQuantity } from "../../metrics/definitions/service/lasting-margins.ts";
+import type { UnseenFailure } from "../../metrics/definitions/service/unseen-failures.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { formatBudgetSlo } from "../../text/format/objective.ts";
 import { YEAR } from "../../text/units.ts";
@@ -15,6 +16,8 @@ interface ServiceComparand {
   readonly quantity: WidenedQuantity;
   /** Returns the seconds or events per observed second of the service with the index `service`. */
   readonly rates: (run: RunAccumulator, service: number) => Float64Array;
+  /** Returns the most that an unseen failure could add to the mean of `rates`. */
+  readonly unseen: (failure: UnseenFailure, run: RunAccumulator) => number;
 }
 
 export const COMPARED_SERVICE_METRICS = {
@@ -23,18 +26,21 @@ export const COMPARED_SERVICE_METRICS = {
     unit: "s/year",
     quantity: "downtime",
     rates: infrastructureShares,
+    unseen: ({ cause, share }, { model }) => (model.softwareCauses?.includes(cause) ? 0 : share),
   },
   downtime_per_year: {
     label: "expected downtime per year",
     unit: "s/year",
     quantity: "downtime",
     rates: ({ services }, service) => services[service].downtimeShares.values(),
+    unseen: ({ share }, _) => share,
   },
   degraded_per_year: {
     label: "degraded time per year",
     unit: "s/year",
     quantity: "degraded",
     rates: ({ services }, service) => services[service].degradedShares.values(),
+    unseen: () => 0,
   },
   outages_per_year: {
     label: "outages per year",
@@ -44,6 +50,7 @@ export const COMPARED_SERVICE_METRICS = {
       const { outageCounts, observed } = services[service];
       return outageCounts.values().map((count) => count / observed);
     },
+    unseen: ({ outages }, { model }) => outages / (model.horizon - model.warmUp),
   },
 } satisfies Record<string, ServiceComparand>;
 

@@ -13,6 +13,7 @@ import {
   NO_MARGINS,
   widened,
 } from "../../metrics/definitions/service/lasting-margins.ts";
+import { WIDENED_FOR_UNSEEN } from "../../metrics/definitions/service/unseen-failures.ts";
 import { PlausibleOrder } from "../../metrics/estimates/plausible-order.ts";
 import { setsOf } from "../../metrics/estimates/sets.ts";
 import type { Model } from "../../model/model.ts";
@@ -34,6 +35,7 @@ import {
   hasSoftwareDowntime,
   windowBreaches,
 } from "./compared-metrics.ts";
+import { type UnseenAmounts, unseenAmounts, unseenCosts, unseenMargins } from "./unseen-differences.ts";
 import { type VariantChanges, variantChanges } from "./variant-changes.ts";
 
 /** The difference in one service metric: its value in `variant` minus its value in the variant `than`. */
@@ -51,6 +53,7 @@ interface VariantSample {
   readonly values: Float64Array;
   readonly fixed?: number;
   readonly margins?: LastingMargins;
+  readonly unseen?: UnseenAmounts;
 }
 
 /**
@@ -162,6 +165,7 @@ function serviceDifferences(
       variant: run.model.name,
       values: COMPARED_SERVICE_METRICS[metric].rates(run, index),
       margins: lastingMargins(run.services[index], COMPARED_SERVICE_METRICS[metric].quantity),
+      unseen: unseenAmounts(run, index, (failure) => COMPARED_SERVICE_METRICS[metric].unseen(failure, run)),
     }));
   const pairs = (metric: ComparedMetric, samples = samplesOf(metric)): Difference[] =>
     pairsOf(
@@ -182,7 +186,8 @@ function serviceDifferences(
   const breaches = found.flatMap(({ run, index }) => {
     const windows = windowBreaches(run, index);
     const margins = lastingMargins(run.services[index], "breaches");
-    return windows === undefined ? [] : { variant: run.model.name, ...windows, margins };
+    const unseen = unseenAmounts(run, index, ({ outages }) => outages);
+    return windows === undefined ? [] : { variant: run.model.name, ...windows, margins, unseen };
   });
   const hasSameSlo =
     breaches.length === found.length && new Set(breaches.map(({ words }) => words)).size === 1;
@@ -238,11 +243,12 @@ function totalCostDifferences(
   variants: readonly RunAccumulator[],
   intervalOptions: IntervalOptions,
 ): Difference[] {
-  const priced = variants.flatMap(({ model: { name: variant, cost }, services }) =>
-    cost === undefined || cost.downtime.length === 0
-      ? []
-      : { variant, cost, values: costsPerSecond(services, cost.downtime), fixed: costTotals(cost).least },
-  );
+  const priced = variants.flatMap((run) => {
+    const { name: variant, cost } = run.model;
+    if (cost === undefined || cost.downtime.length === 0) return [];
+    const values = costsPerSecond(run.services, cost.downtime);
+    return { variant, cost, values, fixed: costTotals(cost).least, unseen: unseenCosts(run) };
+  });
   if (priced.length === 0) return [];
   const { currency: unit, period: over } = priced[0].cost;
   return pairsOf({ service: ALL_SERVICES, metric: "cost_in_all", unit, over }, priced, intervalOptions);
@@ -273,13 +279,11 @@ function pairsOf(
       const paired = pairedDifference(first, second, confidence, comparisons);
       const differences = second.map((value, replication) => value - first[replication]);
       const [subtracted, added] = [earlier, later].map(({ margins = NO_MARGINS }) => margins);
-      const margins = { below: added.below + subtracted.above, above: added.above + subtracted.below };
-      const difference = widened(
-        uncertainty.fromHalves(paired.difference, byHalf(differences)),
-        margins,
-        Infinity,
-        -Infinity,
-      );
+      const lasting = { below: added.below + subtracted.above, above: added.above + subtracted.below };
+      const sampled = uncertainty.fromHalves(paired.difference, byHalf(differences));
+      const unseen = unseenMargins(sampled, earlier.unseen, later.unseen);
+      const withLasting = widened(sampled, lasting, Infinity, -Infinity);
+      const difference = widened(withLasting, unseen, Infinity, -Infinity, WIDENED_FOR_UNSEEN);
       const fixedDifference = (later.fixed ?? 0) - (earlier.fixed ?? 0);
       const [estimate, lower, upper] = [difference.estimate, difference.lower, difference.upper].map(
         (value) => value * over + fixedDifference,
@@ -310,7 +314,8 @@ function pairsOf(
         differing: paired.differing,
         samples: [first, second],
         over,
-        margins,
+        margins: { below: lasting.below + unseen.below, above: lasting.above + unseen.above },
+        unseen,
         uncertainty,
       });
       return row;
@@ -333,6 +338,8 @@ interface Pairing extends Pick<IntervalOptions, "uncertainty"> {
   readonly samples: readonly [Float64Array, Float64Array];
   readonly over: number;
   readonly margins: LastingMargins;
+  /** The part of `margins` that allows for unseen failures. */
+  readonly unseen: LastingMargins;
 }
 
 const PAIRINGS = new WeakMap<Difference, Pairing>();
@@ -345,4 +352,13 @@ export function pairingOf(row: Difference): Pairing {
 /** Returns the number of replications in which the variants differ, for a row from `compareVariants`. */
 export function differingReplications(row: Difference): number {
   return PAIRINGS.get(row)?.differing ?? Number.NaN;
+}
+
+/** Returns the services whose unseen failures in `variant` have widened a difference in downtime. */
+export function servicesWithUnseenFailures(differences: readonly Difference[], variant: string): string[] {
+  return differences.flatMap((row) => {
+    if (row.metric !== "downtime_per_year") return [];
+    const { below, above } = pairingOf(row).unseen;
+    return (row.variant === variant && above > 0) || (row.than === variant && below > 0) ? row.service : [];
+  });
 }

@@ -1,11 +1,11 @@
 /** Holds the replications of one design under one seed, and extends them on demand. */
 import type { ReplicationBatch, ReplicationRunner } from "../../../workers/task.ts";
 import { overheadInEvents, relativeEventCost } from "../../engine/rare-events/branch-plan.ts";
-import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import { RunAccumulator, summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
 import type { Model } from "../../model/model.ts";
 import { uncertaintyOf } from "../../model/uncertain-parameters.ts";
 import { momentsOf } from "../../statistics/moments.ts";
+import { rowsOf } from "../../tables/batch-rows.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 import { LOSSES } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";

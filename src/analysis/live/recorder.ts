@@ -5,13 +5,13 @@
 import { FaultInjector, type Interruption } from "../../engine/fault-injector.ts";
 import type { Simulation, SimulationSnapshot } from "../../engine/simulation.ts";
 import { timelineDictionaries } from "../../engine/timeline/names.ts";
-import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import { withInjectionPoints } from "../../model/injection-points.ts";
 import type { Model } from "../../model/model.ts";
 import type { Moment, MomentChanges } from "../../model/moment.ts";
 import { eventOf, type ReplayedEvent } from "../../runner/replay/replay.ts";
 import { begin, type SamplePath } from "../../runner/replay/sample-path.ts";
 import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
+import { rowsOf } from "../../tables/batch-rows.ts";
 import { TIMELINE } from "../../tables/tables.ts";
 import {
   type InjectedFault,

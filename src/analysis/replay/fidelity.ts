@@ -1,13 +1,13 @@
 /** Checks that a replayed replication matches the results that its run stored. */
 import { join } from "node:path";
 import { NONE } from "../../kernel/none.ts";
-import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import { storedRows } from "../../metrics/accumulators/stored-rows.ts";
 import type { ReplayedOutage } from "../../runner/replay/replay.ts";
 import type { SamplePath } from "../../runner/replay/sample-path.ts";
 import type { StoredRun } from "../../runner/stored/stored-run.ts";
 import { entryExists } from "../../storage/folder/entries.ts";
 import { engineNotice } from "../../storage/provenance.ts";
+import { rowsOf } from "../../tables/batch-rows.ts";
 import { OUTAGES } from "../../tables/tables.ts";
 
 /**

@@ -2,8 +2,10 @@
  * Defines and builds the run.json of a sweep. It has no absolute paths, and only `timing` differs between
  * identical sweeps.
  */
+
 import { z } from "zod";
 import { manifestHead, RUN, SCENARIO } from "../../metrics/estimates/manifest.ts";
+import { unseenWarnings } from "../../metrics/estimates/unseen-warnings.ts";
 import { lastingEffectWarnings } from "../../metrics/estimates/warnings.ts";
 import { scenarioOf } from "../../runner/stored/scenario.ts";
 import { parsePath } from "../../scenario/paths.ts";
@@ -146,7 +148,11 @@ export function sweepManifest(outcome: SweepOutcome): SweepManifest {
     },
   };
   const lasting = lastingEffectWarnings(points.flatMap(({ undersampled = [] }) => undersampled));
-  return { ...run, diagnostics: sweepWarnings(run, points, [...lasting, ...sweep.warnings]) };
+  const unseen = unseenWarnings(
+    points.flatMap((point) => point.unseen ?? []),
+    { method: options.method === "plain" ? "requested" : "chosen", designs: choice ? "selected" : "all" },
+  );
+  return { ...run, diagnostics: sweepWarnings(run, points, [...unseen, ...lasting, ...sweep.warnings]) };
 }
 
 function parameterJson({ name, paths, values }: Parameter): StoredParameter {

@@ -1,4 +1,5 @@
 /** Accumulates the replications of one design point of a sweep and reduces them to estimates. */
+
 import type { ReplicationBatch } from "../../../workers/task.ts";
 import type { LastingEffect } from "../../engine/rare-events/lasting-effects.ts";
 import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
@@ -9,6 +10,11 @@ import type { Slo } from "../../metrics/definitions/service/thresholds.ts";
 import { unavailabilities } from "../../metrics/definitions/service/unavailability.ts";
 import { estimateService } from "../../metrics/estimates/estimate.ts";
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
+import {
+  hasUnseenFailures,
+  type UnseenFinding,
+  unseenFinding,
+} from "../../metrics/estimates/unseen-warnings.ts";
 import type { GroupMeans } from "../../statistics/sensitivity/noisy-output.ts";
 import { YEAR } from "../../text/units.ts";
 import type { WatchedService } from "./candidates.ts";
@@ -27,6 +33,8 @@ export interface PointResult {
   readonly groupCounts: Float64Array;
   /** The lasting effects that the replications may have missed. */
   readonly undersampled?: readonly LastingEffect[];
+  /** The unseen failures that have widened an interval. */
+  readonly unseen?: readonly UnseenFinding[];
 }
 
 export interface PointService extends ServiceEstimates {
@@ -59,14 +67,16 @@ export const GROUPS = 30;
  */
 const OUTAGES_MAX = 20_000;
 
+type PointModel = ObservedModel & { readonly causes?: readonly string[] };
+
 export class PointRecord implements PointObservations {
   readonly #watched: readonly WatchedService[];
-  readonly #model: ObservedModel;
+  readonly #model: PointModel;
   readonly #records: ServiceAccumulators;
   #replications = 0;
   #events = 0;
 
-  constructor(watched: readonly WatchedService[], model: ObservedModel) {
+  constructor(watched: readonly WatchedService[], model: PointModel) {
     this.#watched = watched;
     this.#model = model;
     const numbers = watched.map(({ index }) => index);
@@ -102,18 +112,24 @@ export class PointRecord implements PointObservations {
     const numbers = this.#watched.map(({ index }) => index);
     const recordOf = (service: number) => this.#records.of(service);
     const unavailability = unavailabilities(this.#model, numbers, recordOf, confidence);
+    const services = this.#watched.map((service, i) => {
+      const record = recordOf(service.index);
+      return {
+        ...estimateService(service, record, unavailability[i], confidence),
+        groupMeans: groupMeans(record, groupCounts),
+      };
+    });
     return {
       replications: this.#replications,
       events: this.#events,
-      services: this.#watched.map((service, i) => {
-        const record = recordOf(service.index);
-        return {
-          ...estimateService(service, record, unavailability[i], confidence),
-          groupMeans: groupMeans(record, groupCounts),
-        };
-      }),
+      services,
       groupCounts,
       undersampled: numbers.map(recordOf).flatMap(undersampledEffects),
+      unseen: services.flatMap((service, i) =>
+        hasUnseenFailures(service)
+          ? unseenFinding(service.name, recordOf(numbers[i]), this.#model.causes ?? [])
+          : [],
+      ),
     };
   }
 }

@@ -5,8 +5,9 @@ import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
 import { summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
 import { Job, type Shard, shardRange } from "../../runner/checkpoints/job.ts";
 import { type Request, requestHead } from "../../runner/checkpoints/request.ts";
+import { OutageSurveys } from "../../runner/pool/outage-surveys.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
-import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
+import { ReplicationPool, surveyIfPlain } from "../../runner/pool/replication-pool.ts";
 import { DEFAULT_REPLICATION_COUNT } from "../../runner/precision.ts";
 import { completeFolder } from "../../storage/folder/checksums.ts";
 import { writeScenario } from "../../storage/run-folder.ts";
@@ -30,8 +31,9 @@ import { sweepRandom } from "./random.ts";
 import { createSelector } from "./selection.ts";
 import type { SelectorInput, SweepChoice } from "./selector.ts";
 import { type Sensitivity, sensitivityOf } from "./sensitivity.ts";
-import { simulatePoints, simulateShard } from "./simulate-points.ts";
+import { SURVEY_DURATION_RATIO, simulatePoints, simulateShard } from "./simulate-points.ts";
 import { type SimulatedPoint, sweepRows, sweepTable } from "./tables.ts";
+import { withUnseenDoubts } from "./unseen-doubts.ts";
 
 /**
  * The default number of replications per design point under importance sampling, where each replication is
@@ -213,16 +215,23 @@ async function simulateToSelect(
   const { seed, workers, signal, confidence, replications } = options;
   const start = performance.now();
   const models = watched.map((_, point) => sweep.modelOf(point));
-  const records = models.map(
-    (model, point) => new PointRecord(watched[point], summarizeModel(model, planFor(learned, model))),
-  );
-  const selector = createSelector(
-    { ...input, candidates: sweep.candidates, observations: records },
-    { confidence, maximum: replications, indifference: options.select?.indifference },
-  );
   let done = 0;
-  const pool = new ReplicationPool({ models, migrations: false }, { workers, signal });
+  const surveys = new OutageSurveys(SURVEY_DURATION_RATIO);
+  const pool = new ReplicationPool({ models, migrations: false }, { workers, signal }, surveys);
   try {
+    const records = await Promise.all(
+      models.map(async (model, point) => {
+        const plan = planFor(learned, model);
+        const surveyed = input.eligible.includes(point)
+          ? await surveyIfPlain(pool.runner(point), plan, signal)
+          : [];
+        return new PointRecord(watched[point], summarizeModel(model, plan, surveyed));
+      }),
+    );
+    const selector = createSelector(
+      { ...input, candidates: sweep.candidates, observations: records },
+      { confidence, maximum: replications, indifference: options.select?.indifference },
+    );
     for (let wanted = selector.wanted(); wanted.length > 0 && !signal?.aborted; wanted = selector.wanted()) {
       const of = done + wanted.reduce((sum, { count }) => sum + count, 0);
       const workOf = ({ design, count }: (typeof wanted)[number]): DesignWork => ({
@@ -236,10 +245,11 @@ async function simulateToSelect(
       });
       if (!signal?.aborted) selector.update();
     }
+    const results = records.map((record) => record.result(confidence));
+    return { results, choice: withUnseenDoubts(selector.choice(), results) };
   } finally {
     await pool.close();
   }
-  return { results: records.map((record) => record.result(confidence)), choice: selector.choice() };
 }
 
 function sensitivitiesOf(

@@ -2,12 +2,15 @@
  * Runs the same replications at many design points, on thread pools that each hold a limited number of
  * models.
  */
+
 import type { ReplicationRunner } from "../../../workers/task.ts";
+import type { SurveyedOutage } from "../../engine/rare-events/outage-survey.ts";
 import { summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
 import type { Model } from "../../model/model.ts";
 import { type Shard, shardRange } from "../../runner/checkpoints/job.ts";
+import { OutageSurveys } from "../../runner/pool/outage-surveys.ts";
 import type { ReplicationRange } from "../../runner/pool/replicate.ts";
-import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
+import { ReplicationPool, surveyIfPlain } from "../../runner/pool/replication-pool.ts";
 import { type DesignWork, simulateDesigns } from "../designs/simulate.ts";
 import type { PointRunner } from "./branches.ts";
 import type { WatchedService } from "./candidates.ts";
@@ -18,6 +21,9 @@ import { EMPTY_POINT_RESULT, PointRecord, type PointResult } from "./point-recor
  * thread pool, which takes about 200 ms to start.
  */
 const POINTS_PER_POOL = 32;
+
+/** Design points share a survey of outages if their durations differ by less than this factor. */
+export const SURVEY_DURATION_RATIO = 1.5;
 
 export interface SimulateOptions {
   readonly seed: string;
@@ -49,13 +55,19 @@ export async function simulatePoints(
 ): Promise<PointResult[]> {
   const results = points.map(() => EMPTY_POINT_RESULT);
   const range = { seed: options.seed, first: 0, count: options.replications };
-  await withEachPoint([...points.keys()], modelOf, options, (point, model, runner) => {
-    const record = new PointRecord(points[point], summarizeModel(model, runner.plan));
-    const finish = (): void => {
-      results[point] = record.result(options.confidence);
-    };
-    return { runner, range, record, finish };
-  });
+  const surveys = new OutageSurveys(SURVEY_DURATION_RATIO);
+  await withEachPoint(
+    [...points.keys()],
+    modelOf,
+    { ...options, surveys },
+    (point, model, runner, surveyed) => {
+      const record = new PointRecord(points[point], summarizeModel(model, runner.plan, surveyed));
+      const finish = (): void => {
+        results[point] = record.result(options.confidence);
+      };
+      return { runner, range, record, finish };
+    },
+  );
   return results;
 }
 
@@ -86,20 +98,24 @@ export function simulateShard(
   }));
 }
 
+/** Does the `work` of each point. With `options.surveys`, it first surveys those that are plain. */
 async function withEachPoint(
   points: readonly number[],
   modelOf: (point: number) => Model,
-  options: SimulateOptions,
-  work: (point: number, model: Model, runner: ReplicationRunner) => DesignWork,
+  options: SimulateOptions & { readonly surveys?: OutageSurveys },
+  work: (point: number, model: Model, runner: ReplicationRunner, surveyed?: SurveyedOutage[]) => DesignWork,
 ): Promise<void> {
   let done = 0;
   for (let first = 0; first < points.length && !options.signal?.aborted; first += POINTS_PER_POOL) {
     const batch = points.slice(first, first + POINTS_PER_POOL);
     const models = batch.map((point) => modelOf(point));
-    const pool = new ReplicationPool({ models, migrations: false }, options);
+    const pool = new ReplicationPool({ models, migrations: false }, options, options.surveys);
     try {
-      const workOf = (i: number): DesignWork =>
-        work(batch[i], models[i], options.runnerOf(pool.runner(i), models[i], batch[i]));
+      const runners = batch.map((point, i) => options.runnerOf(pool.runner(i), models[i], point));
+      const surveyed = await Promise.all(
+        runners.map(({ plan }, i) => options.surveys && surveyIfPlain(pool.runner(i), plan, options.signal)),
+      );
+      const workOf = (i: number): DesignWork => work(batch[i], models[i], runners[i], surveyed[i]);
       await simulateDesigns([...batch.keys()], workOf, options, (count) => {
         done += count;
         options.onProgress?.(done);

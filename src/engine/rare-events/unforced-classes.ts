@@ -30,16 +30,21 @@ export function unforcedClasses(model: Model): readonly UnforcedClass[] {
   return classes;
 }
 
-function classify(model: Model): UnforcedClass[] {
-  const { processes, commonCauses, causes, horizon } = model;
-  const forced = new Set(sourceClasses(model).flatMap(({ members }) => members));
-  const kinds = kindsOfHosts(model);
+/** Returns the failure modes and then the common causes of `model`, as `SourceNumbers` numbers them. */
+export function timedSources({ processes, commonCauses }: Model): FailureProcess[] {
   const shared = commonCauses.map(({ name, cause, interval, jointFailure, processes: [first] }) => ({
     ...processes[first],
     ...{ name, cause, lifetime: interval, age: undefined, aged: undefined, renewed: undefined },
     repair: jointFailure?.repair ?? processes[first].repair,
   }));
-  const sources = [...processes, ...shared].flatMap((process, source) => {
+  return [...processes, ...shared];
+}
+
+function classify(model: Model): UnforcedClass[] {
+  const { causes, horizon } = model;
+  const forced = new Set(sourceClasses(model).flatMap(({ members }) => members));
+  const kinds = kindsOfHosts(model);
+  const sources = timedSources(model).flatMap((process, source) => {
     const { name, owner, subject, cause, lifetime, aged, repair, noticed, tested = 0 } = process;
     // A failure at a fixed age occurs in every replication or in none.
     if (forced.has(source) || isNever(lifetime) || (lifetime.kind === FIXED && aged === undefined)) return [];

@@ -17,9 +17,9 @@ import type {
   DowntimeResponse,
   DowntimeTerm,
 } from "../../statistics/uncertainty/plausible-range.ts";
+import type { Rows } from "../../tables/batch-rows.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { CHAINS, INCIDENTS, OUTAGES } from "../../tables/tables.ts";
-import type { Rows } from "./columns.ts";
 
 /**
  * A wait for storage or the management plane counts as a wait for a repair if it lasts this many seconds.

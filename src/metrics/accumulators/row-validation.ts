@@ -8,9 +8,9 @@ import type { Model } from "../../model/model.ts";
 import { RESOURCES } from "../../model/overload.ts";
 import { causeNames, partNames } from "../../model/parts.ts";
 import { LOSSY_RECOVERIES } from "../../model/service-data.ts";
+import { replicationColumn } from "../../tables/batch-rows.ts";
 import type { Column, ColumnBatch, Table } from "../../tables/table.ts";
 import { ACTIVITY, LOSSES, OUTAGES, REPLICATIONS, UNFORCED } from "../../tables/tables.ts";
-import { replicationColumn } from "./columns.ts";
 
 const DICTIONARIES = new WeakMap<Model, Record<string, readonly string[]>>();
 

@@ -10,6 +10,7 @@ import {
   type LastingFindings,
   unfollowedEffects,
 } from "../../engine/rare-events/lasting-effects.ts";
+import type { SurveyedOutage } from "../../engine/rare-events/outage-survey.ts";
 import { regularChances } from "../../engine/rare-events/regular-causes.ts";
 import { type SourceClass, sourceClasses } from "../../engine/rare-events/source-classes.ts";
 import type { Cost } from "../../model/cost.ts";
@@ -25,6 +26,7 @@ import {
   type ParameterUncertainty,
 } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import type { DowntimeResponse, DowntimeTerm } from "../../statistics/uncertainty/plausible-range.ts";
+import { type Rows, rowsByReplication, rowsOf } from "../../tables/batch-rows.ts";
 import type { ColumnBatch, ColumnsOf } from "../../tables/table.ts";
 import {
   ACTIVITY,
@@ -38,7 +40,6 @@ import {
 } from "../../tables/tables.ts";
 import { AssumedDowntime } from "./assumed-downtime.ts";
 import { AttributedDowntime } from "./attributed-downtime.ts";
-import { type Rows, rowsByReplication, rowsOf } from "./columns.ts";
 import { CutSets } from "./cut-sets.ts";
 import { ImportanceAccumulator } from "./importance-accumulator.ts";
 import { NumberList } from "./number-list.ts";
@@ -85,6 +86,8 @@ export interface ModelSummary {
   readonly regularChances?: readonly number[];
   /** For each service, the lasting effects that only natural failures show. */
   readonly lastingEffects?: readonly (readonly LastingEffect[])[];
+  /** The outages that a survey has found, if the run is plain. */
+  readonly surveyed?: readonly SurveyedOutage[];
   /** The business hours of the first repair crew in the scenario. */
   readonly hours?: Hours;
   readonly parts: readonly string[];
@@ -115,7 +118,11 @@ export interface RuleSummary {
 }
 
 /** Summarizes `model`. `findings` come from the plan that its replications follow, if there is one. */
-export function summarizeModel(model: Model, findings: LastingFindings = {}): ModelSummary {
+export function summarizeModel(
+  model: Model,
+  findings: LastingFindings = {},
+  surveyed: readonly SurveyedOutage[] = [],
+): ModelSummary {
   const effects = unfollowedEffects(findings);
   return {
     name: model.name,
@@ -128,6 +135,7 @@ export function summarizeModel(model: Model, findings: LastingFindings = {}): Mo
         : each,
     ),
     lastingEffects: model.services.map(({ name }) => effects.filter(({ service }) => service === name)),
+    surveyed,
     regularChances: regularChances(model),
     hours: model.crews[0]?.hours,
     parts: partNames(model),

@@ -4,6 +4,7 @@
  */
 
 import type { LastingEffect } from "../../engine/rare-events/lasting-effects.ts";
+import type { SurveyedOutage } from "../../engine/rare-events/outage-survey.ts";
 import { REGULAR_CHANCE } from "../../engine/rare-events/tuning.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { RecoveryObjective, Service } from "../../model/services.ts";
@@ -57,6 +58,10 @@ export class ServiceAccumulator {
   synthesisEffort = 1;
   /** The lasting effects on the service that only natural failures show. */
   lastingEffects: readonly LastingEffect[] = [];
+  /** The outages of the service that a survey has found. Only a plain run has a survey. */
+  surveyed: readonly SurveyedOutage[] = [];
+  /** The duration of the longest outage from each root cause, in seconds. */
+  readonly longestByCause = new Map<number, number>();
   /** Returns a bound on the share of time that both the branches and the nominal paths have counted. */
   overcountedShare = (): number => 0;
   /** The duration of the longest outage, in seconds. */
@@ -163,6 +168,7 @@ export class ServiceAccumulator {
     for (const { slo, breaches } of this.recovery)
       if (slo.kind === "rto")
         breaches.add(start, isCensored && slo.isScripted ? Infinity : duration, weight, branch);
+    if (duration > (this.longestByCause.get(cause) ?? 0)) this.longestByCause.set(cause, duration);
     if (duration > this.longest) {
       this.longest = duration;
       this.longestCensored = isCensored;

@@ -1,11 +1,13 @@
 /** Distributes the rows of replications to the accumulators of all or some of a model's services. */
 
 import type { LastingEffect } from "../../engine/rare-events/lasting-effects.ts";
+import type { SurveyedOutage } from "../../engine/rare-events/outage-survey.ts";
 import { type SourceClass, unseenShare } from "../../engine/rare-events/source-classes.ts";
 import { type Service, simulatesDataLoss } from "../../model/services.ts";
+import { type Rows, rowsByReplication, rowsOf } from "../../tables/batch-rows.ts";
 import type { ColumnBatch, Table } from "../../tables/table.ts";
 import { LOSSES, OUTAGES, REPLICATIONS, UNFORCED } from "../../tables/tables.ts";
-import { type Rows, rowsByReplication, rowsOf } from "./columns.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import { UNPLANNED } from "./outage-log.ts";
 import { type AccumulatedService, ServiceAccumulator } from "./service-accumulator.ts";
 
@@ -17,6 +19,8 @@ export interface ObservedModel {
   readonly regularChances?: readonly number[];
   /** For each service, the lasting effects that only natural failures show. */
   readonly lastingEffects?: readonly (readonly LastingEffect[])[];
+  /** The outages that a survey has found, if the run is plain. */
+  readonly surveyed?: readonly SurveyedOutage[];
   /** The time at which observation begins in each replication, in seconds. */
   readonly warmUp: number;
   readonly horizon: number;
@@ -42,7 +46,15 @@ export class ServiceAccumulators {
    * outages of each.
    */
   constructor(
-    { services, warmUp, horizon, sources = [], lastingEffects = [], regularChances = [] }: ObservedModel,
+    {
+      services,
+      warmUp,
+      horizon,
+      sources = [],
+      lastingEffects = [],
+      regularChances = [],
+      surveyed = [],
+    }: ObservedModel,
     numbers?: readonly number[],
     outagesMax?: number,
   ) {
@@ -52,12 +64,14 @@ export class ServiceAccumulators {
         ? new ServiceAccumulator(warmUp, horizon, outagesMax, service)
         : undefined,
     );
+    const surveyedOf = new Map(grouped(surveyed, ({ service }) => service));
     const slos = services.reduce((count, { budgets = [] }) => count + budgets.length, 0);
     for (const [service, accumulator] of this.#byNumber.entries()) {
       if (accumulator === undefined) continue;
       accumulator.synthesisEffort = Math.min(1, FULL_EFFORT_SLOS / slos);
       accumulator.regularChances = regularChances;
       accumulator.lastingEffects = lastingEffects[service] ?? [];
+      accumulator.surveyed = surveyedOf.get(service) ?? [];
       accumulator.overcountedShare = () =>
         accumulator.hasBranches ? unseenShare(sources, horizon, accumulator.replications) : 0;
     }

@@ -7,6 +7,7 @@ import type { Model } from "../../model/model.ts";
 import { verifiedPath } from "../../storage/folder/checksums.ts";
 import { type ReadTable, readInBatches } from "../../storage/read-table.ts";
 import { damaged } from "../../storage/results-error.ts";
+import { replicationColumn, rowsBetween } from "../../tables/batch-rows.ts";
 import {
   type ColumnArray,
   type ColumnBatch,
@@ -15,7 +16,6 @@ import {
   slicedBatch,
   type Table,
 } from "../../tables/table.ts";
-import { replicationColumn, rowsBetween } from "./columns.ts";
 import { findRowProblem, type RowLimits } from "./row-validation.ts";
 
 export interface RowsOfRun {

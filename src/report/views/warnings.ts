@@ -52,11 +52,12 @@ export function isSinglePoint({ code }: Warning): boolean {
 }
 
 /**
- * Returns 0 for a design that cannot work, 1 for a single point of failure, and 2 for other warnings. An
- * interruption precedes them all, because nothing else in a summary shows that it is partial.
+ * Returns 0 for a design that cannot work or an unseen failure, 1 for a single point of failure, and 2 for
+ * other warnings. An interruption precedes them all, because nothing else shows that a summary is partial.
  */
 function urgencyOf(warning: Warning): number {
   if (warning.code === "interrupted") return -1;
+  if (warning.code === "unseen-failure") return 0;
   if (["unplaced-instances", "start-cycle", "never-repaired", "no-services"].includes(warning.code)) return 0;
   return isSinglePoint(warning) ? 1 : 2;
 }

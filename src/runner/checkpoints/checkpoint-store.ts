@@ -6,7 +6,6 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { DesignCheckpoints, ReplicationBatch } from "../../../workers/task.ts";
 import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
-import { batchOf, rowsBetween } from "../../metrics/accumulators/columns.ts";
 import { dictionaries, findRowProblem } from "../../metrics/accumulators/row-validation.ts";
 import type { Model } from "../../model/model.ts";
 import {
@@ -19,6 +18,7 @@ import {
 } from "../../storage/folder/checkpoint-file.ts";
 import { onDisk } from "../../storage/results-error.ts";
 import { sha256 } from "../../storage/sha256.ts";
+import { batchOf, rowsBetween } from "../../tables/batch-rows.ts";
 import { type ColumnBatch, sizeOf, type Table } from "../../tables/table.ts";
 import { grouped } from "../../text/format/grouped.ts";
 

@@ -1,4 +1,5 @@
 /** Provides the worker threads that simulate replications. */
+
 import type { ClosingTask, ClosingValue } from "../../../workers/closing-tasks.ts";
 import type { PathRequest, RecordedPath } from "../../../workers/sample-paths.ts";
 import {
@@ -9,8 +10,11 @@ import {
   type TaskFailure,
   type WorkerSetup,
 } from "../../../workers/task.ts";
+import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
+import type { SurveyedOutage } from "../../engine/rare-events/outage-survey.ts";
 import type { SampledPlacement } from "../../engine/trials/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
+import { OutageSurveys } from "./outage-surveys.ts";
 import { ThreadCount } from "./thread-count.ts";
 import { type PoolOptions, WorkerPool } from "./worker-pool.ts";
 
@@ -23,6 +27,8 @@ export interface PooledRunner extends ReplicationRunner {
   threads(): number;
   /** Returns the first `count` of the placements that the warnings examine. */
   placements(count: number): Promise<readonly SampledPlacement[]>;
+  /** Returns the outages that the failures of the model can cause, with their expected numbers. */
+  survey(): Promise<SurveyedOutage[]>;
   /** Finds and records a sample path. Resolves to undefined if there is no such branch. */
   record(request: PathRequest): Promise<RecordedPath | undefined>;
 }
@@ -35,11 +41,14 @@ export class ReplicationPool extends WorkerPool<
 > {
   readonly #models: readonly Model[];
   readonly #count: ThreadCount;
+  readonly #surveys: OutageSurveys;
 
-  constructor(setup: WorkerSetup, options: PoolOptions) {
+  /** Several pools can share their `surveys`. */
+  constructor(setup: WorkerSetup, options: PoolOptions, surveys = new OutageSurveys()) {
     const isUncertain = setup.models.some(({ unknowns }) => unknowns !== undefined);
     super(isUncertain ? "sampled-replications" : "replications", setup, options);
     this.#models = setup.models;
+    this.#surveys = surveys;
     this.#count = new ThreadCount(setup.models);
   }
 
@@ -50,6 +59,11 @@ export class ReplicationPool extends WorkerPool<
       run: (task) => this.#replicate({ ...task, model }),
       threads: () => this.threads,
       placements: (count) => this.run({ kind: "placements", model, count }) as Promise<SampledPlacement[]>,
+      survey: () =>
+        this.#surveys.of(
+          this.#models[model],
+          () => this.run({ kind: "survey", model }) as Promise<SurveyedOutage[]>,
+        ),
       record: (request) => {
         const sampled = request.model === this.#models[model] ? undefined : request.model;
         const recorded = this.run({ kind: "path", model, request: { ...request, model: sampled } });
@@ -71,5 +85,20 @@ export class ReplicationPool extends WorkerPool<
     const batch = (await this.run(task)) as ReplicationBatch;
     this.#count.observe(task, batch.events);
     return batch;
+  }
+}
+
+/** Returns the survey of a model that has no importance sampling `plan`. An interruption leaves it empty. */
+export async function surveyIfPlain(
+  runner: Pick<PooledRunner, "survey">,
+  plan: BranchPlan | undefined,
+  signal: AbortSignal | undefined,
+): Promise<SurveyedOutage[]> {
+  if (plan !== undefined) return [];
+  try {
+    return await runner.survey();
+  } catch (error) {
+    if (signal?.aborted) return [];
+    throw error;
   }
 }

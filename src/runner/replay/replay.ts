@@ -14,10 +14,10 @@ import {
 import { type TimelineColumns, timelineDictionaries } from "../../engine/timeline/names.ts";
 import type { TimelineEvent } from "../../engine/timeline/table.ts";
 import { NONE } from "../../kernel/none.ts";
-import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import type { Model } from "../../model/model.ts";
 import { causeNames, partNames } from "../../model/parts.ts";
 import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
+import { rowsOf } from "../../tables/batch-rows.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 import { CHAINS, INCIDENTS, OUTAGES, REPLICATIONS, TIMELINE } from "../../tables/tables.ts";
 import { type MaintenanceDelay, MaintenanceDelays } from "./maintenance-delays.ts";

@@ -7,8 +7,8 @@
 import { ParameterSampleSimulator } from "../../../workers/parameter-samples.ts";
 import { BranchingSimulation } from "../../engine/rare-events/branching-simulation.ts";
 import { NONE } from "../../kernel/none.ts";
-import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import { type RowsOfRun, storedRows } from "../../metrics/accumulators/stored-rows.ts";
+import { rowsOf } from "../../tables/batch-rows.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 import { OUTAGES } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";

@@ -1,8 +1,8 @@
 /** Finds the replication in which a service had the most downtime. */
 
-import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import { type RowsOfRun, storedRows } from "../../metrics/accumulators/stored-rows.ts";
 import type { Model } from "../../model/model.ts";
+import { rowsOf } from "../../tables/batch-rows.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import { REPLICATIONS } from "../../tables/tables.ts";
 import { type Progress, secondsSince } from "../pool/progress.ts";

@@ -44,6 +44,9 @@ export function rough(value: number, scale: Scale, digits = 2): string {
   return `${value < 0 ? "−" : ""}${text}${unit}`;
 }
 
+/** An upper bound that is over this many times the estimate does not round off the other two figures. */
+const LOPSIDED = 20;
+
 /**
  * Formats an estimate as `4.1 h` and its confidence interval as `3.9 … 4.2`. The bounds get their own units
  * if they would be very large or small in the estimate's unit. The interval text is empty if a bound is
@@ -54,6 +57,10 @@ export function roughly({ estimate, lower, upper }: Estimate, scale: Scale, plus
   const sign = (value: number): string => (value > 0 ? plus : "");
   if (!(halfWidth > 0 && Number.isFinite(halfWidth)))
     return { estimate: sign(estimate) + rough(estimate, scale), interval: "" };
+  if (lower > 0 && lower < estimate && upper > LOPSIDED * estimate) {
+    const near = (value: number): string => plus + formatSupportedDigits(value, estimate - lower, scale, 2);
+    return { estimate: near(estimate), interval: `${near(lower)} … ${plus}${rough(upper, scale)}` };
+  }
   const common = commonScale({ estimate, lower, upper }, scale);
   const text = (value: number, maxDigits: number, shown = common ?? scale): string =>
     sign(value) + formatSupportedDigits(value, halfWidth, shown, maxDigits);

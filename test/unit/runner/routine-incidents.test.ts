@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { rowsOf } from "../../../src/metrics/accumulators/columns.ts";
 import { engineCause } from "../../../src/model/parts.ts";
 import { incidentsWithoutRoutine } from "../../../src/runner/routine-incidents.ts";
+import { rowsOf } from "../../../src/tables/batch-rows.ts";
 import { ColumnLog } from "../../../src/tables/column-log.ts";
 import { CHAINS, INCIDENTS, VIOLATIONS } from "../../../src/tables/tables.ts";
 import { tinyModel } from "../engine/mechanisms/tiny-model.ts";

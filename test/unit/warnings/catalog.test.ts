@@ -76,6 +76,18 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "imprecise-without-slo": { parts: ["api", "db"], figures: { precision: 0.05, reached: 0.2 } },
   "lasting-effect": { parts: ["api"], figures: { measure: "downtime", needed: 250 } },
   "unforced-failure": { parts: ["api"], figures: { causes: '"board"', needed: 1000 } },
+  "unseen-failure": {
+    parts: ["api"],
+    figures: {
+      cause: "room outage",
+      unseen: "all outages",
+      other_causes: 0,
+      interval_s: 1.6e9,
+      downtime_per_year_s: 720,
+      needed: 500,
+      method: "requested",
+    },
+  },
   "unsampled-overlaps": { parts: ["api"], figures: { causes: '"board"', needed: 60000 } },
   "no-outages": { parts: ["api"], figures: { replications: 1 } },
   "few-outages": { parts: ["api"], figures: { replications: 9, with_outages: 2 } },

@@ -66,33 +66,28 @@ export function breachSharesOf(
 
 /**
  * Estimates the chance that a window of `slo` is breached, and that a year has a breached window. Each is
- * undefined if a replication is too short for it. `counted` is the share of the SLO's hours with counted
- * downtime, which bounds both chances by Markov's inequality.
+ * undefined if a replication is too short for it.
  */
 export function breachChances(
   accumulator: ServiceAccumulator,
   slo: BudgetObjective,
-  counted: Interval,
   options: IntervalOptions,
 ): { readonly window?: Interval; readonly year?: Interval } {
-  const { count, years, length, yearLength, budget } = windowsOf(slo, accumulator.observed);
+  const { count, years } = windowsOf(slo, accumulator.observed);
   if (count === 0 || accumulator.outages.replications === 0) return {};
   const unforced = unpooled(accumulator, options.uncertainty);
   const shares = breachSharesOf(accumulator, slo, options.uncertainty);
   const plainShares = unforced && breachSharesOf(unforced, slo, options.uncertainty);
-  const chanceOf = (measure: "windows" | "years", periods: number, span: number): Interval => {
+  const chanceOf = (measure: "windows" | "years", periods: number): Interval => {
     const pooled = chanceInterval(shares[measure], periods, accumulator.hasBranches, options);
     const plain = plainShares && chanceInterval(plainShares[measure], periods, false, options);
     const isJudged = slo[measure] !== undefined;
     const sampled = plain === undefined ? pooled : isJudged ? fromUnforced(plain) : covering(pooled, plain);
-    const chance = widened(sampled, lastingMargins(accumulator, "breaches"));
-    const bound = (counted.upper * span * shareOfWeek(slo.hours)) / Math.min(budget, slo.longest ?? Infinity);
-    if (bound >= chance.upper || bound < chance.estimate) return chance;
-    return { ...chance, upper: bound, method: `${chance.method}; bounded by the mean downtime` };
+    return widened(sampled, lastingMargins(accumulator, "breaches"));
   };
   return {
-    window: chanceOf("windows", count, length),
-    year: years === 0 ? undefined : chanceOf("years", years, yearLength),
+    window: chanceOf("windows", count),
+    year: years === 0 ? undefined : chanceOf("years", years),
   };
 }
 

@@ -2,6 +2,7 @@
  * Defines the metrics of the SLOs that have a window, exclude planned maintenance or apply only in certain
  * hours. The name of each metric ends with the text of its SLO.
  */
+
 import { shareOfWeek } from "../../../model/hours.ts";
 import { PLANNED_CAUSES } from "../../../model/planned-work.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
@@ -14,6 +15,7 @@ import { exact, type FamilyValue } from "../metric.ts";
 import { breachChances, errorBudgetOf, windowsOf } from "./breach-chances.ts";
 import { lastingMargins, widened } from "./lasting-margins.ts";
 import type { BudgetEstimates, ServiceFamilies, ServiceSource } from "./source.ts";
+import { withUnseen } from "./unseen-failures.ts";
 
 /** The root cause of counted downtime in an outage that planned work began, if the SLO excludes that work. */
 const DURING_PLANNED_WORK = "failure during";
@@ -99,7 +101,7 @@ export function estimateBudgets(
       const { slo } = counted;
       const mean = meanShare(accumulator, counted, unavailability, options);
       const judged = slo.isScripted ? shareOfTime(worstWindowShares(accumulator, counted), options) : mean;
-      const chances = breachChances(accumulator, slo, mean, options);
+      const chances = breachChances(accumulator, slo, options);
       const limit = 1 - (slo.availability ?? 1);
       const method = "downtime that the objective allows";
       const estimates: BudgetEstimates = {
@@ -129,7 +131,7 @@ function meanShare(
   const { observed } = accumulator;
   const margins = lastingMargins(accumulator, "downtime", observed / covered);
   return atMost(
-    widened(shareOfTime(shares.values(), options), margins),
+    withUnseen(widened(shareOfTime(shares.values(), options), margins), accumulator, observed / covered),
     (unavailability.upper * observed) / covered,
   );
 }

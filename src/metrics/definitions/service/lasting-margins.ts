@@ -1,10 +1,12 @@
 /** Widens the intervals of a service that has too few replications to sample its lasting effects. */
+
 import { type LastingEffect, replicationsToSample } from "../../../engine/rare-events/lasting-effects.ts";
 import { NEGLIGIBLE_EFFECT } from "../../../engine/rare-events/tuning.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { momentsOf } from "../../../statistics/moments.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 import { type IntervalOptions, shareOfTime } from "../estimators.ts";
+import { isWidenedForUnseen, withUnseen } from "./unseen-failures.ts";
 
 /** The amounts by which the true value may lie below and above an interval. */
 export interface LastingMargins {
@@ -52,18 +54,24 @@ export function lastingMargins(
 }
 
 /** Returns `interval` with `margins` added, within the range from `least` to `most`. */
-export function widened(interval: Interval, { below, above }: LastingMargins, most = 1, least = 0): Interval {
+export function widened(
+  interval: Interval,
+  { below, above }: LastingMargins,
+  most = 1,
+  least = 0,
+  reason = WIDENED,
+): Interval {
   if (below === 0 && above === 0) return interval;
   return {
     ...interval,
     lower: Math.max(least, interval.lower - below),
     upper: Math.min(most, interval.upper + above),
-    method: `${interval.method}${WIDENED}`,
+    method: `${interval.method}${reason}`,
   };
 }
 
-export function isWidened({ method }: Interval): boolean {
-  return method.includes(WIDENED);
+export function isWidened(interval: Interval): boolean {
+  return interval.method.includes(WIDENED) || isWidenedForUnseen(interval);
 }
 
 /**
@@ -79,5 +87,6 @@ export function shareWithMargins(
   const overcounted = accumulator.overcountedShare();
   const margin = Math.sqrt((estimate - lower) ** 2 + (overcounted * estimate) ** 2);
   const lowered = overcounted === 0 ? interval : { ...interval, lower: Math.max(0, estimate - margin) };
-  return widened(lowered, lastingMargins(accumulator, measure));
+  const share = widened(lowered, lastingMargins(accumulator, measure));
+  return measure === "downtime" ? withUnseen(share, accumulator) : share;
 }

@@ -18,6 +18,7 @@ import { undersampledEffects } from "./lasting-margins.ts";
 import { replicationsUpTo } from "./periods.ts";
 import { recoveryBreachChance } from "./pooling.ts";
 import type { ServiceMetrics, ServiceSource } from "./source.ts";
+import { isWidenedForUnseen, replicationsToSee, unseenFailures } from "./unseen-failures.ts";
 import { compliantYearShare, OBJECTIVE_TOLERANCE } from "./years.ts";
 
 /**
@@ -135,8 +136,14 @@ export const OBJECTIVE = {
         return undefined;
       const number = replicationsToDecide(accumulator.downtimeShares.values(), 1 - objective, confidence);
       const effects = undersampledEffects(accumulator).filter(({ measure }) => measure === "downtime");
+      const unseen = isWidenedForUnseen(unavailability) ? unseenFailures(accumulator).slice(0, 1) : [];
       return exact(
-        Math.max(number, REPLICATIONS_TO_DECIDE_MIN, ...effects.map(replicationsToSample)),
+        Math.max(
+          number,
+          REPLICATIONS_TO_DECIDE_MIN,
+          ...effects.map(replicationsToSample),
+          ...unseen.map(replicationsToSee),
+        ),
         accumulator.replications,
         "probably, by the estimate and its variance so far",
       );

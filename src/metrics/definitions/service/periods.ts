@@ -23,7 +23,6 @@ import { YEAR } from "../../../text/units.ts";
 import { branchEpisodes } from "../../accumulators/episodes.ts";
 import type { OutageLog } from "../../accumulators/outage-log.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
-import { shareWithMargins } from "./lasting-margins.ts";
 import { covering, fromUnforced, unpooled } from "./pooling.ts";
 
 /**
@@ -80,11 +79,7 @@ export function yearsOf(
   const quantile = (chance: number): Interval => {
     const { yearly } = unforced;
     const counted = clusteredQuantileInterval(yearly.values(), yearly.years, 1 - chance, confidence);
-    // Too few years give no upper bound, and Markov's inequality then supplies one.
-    const most =
-      (YEAR * shareWithMargins(accumulator, "downtime", { confidence, uncertainty }).upper) / chance;
-    const upper = counted.upper < Infinity ? counted.upper : Math.min(YEAR, Math.max(counted.estimate, most));
-    return { ...counted, lower: Math.max(0, counted.lower), upper };
+    return { ...counted, lower: Math.max(0, counted.lower), upper: Math.min(YEAR, counted.upper) };
   };
   return {
     downtimes: years.downtimes,

@@ -9,6 +9,7 @@ import type { ServiceAccumulator } from "../../accumulators/service-accumulator.
 import type { ObservedModel } from "../../accumulators/service-accumulators.ts";
 import { shareOfTime } from "../estimators.ts";
 import { lastingMargins, shareWithMargins, widened } from "./lasting-margins.ts";
+import { withUnseen } from "./unseen-failures.ts";
 
 /**
  * Estimates the unavailability of the services whose indexes are in `numbers`. Requires at least one
@@ -97,6 +98,9 @@ export function unavailabilityByInfrastructure(
     confidence: overall.confidence,
     uncertainty,
   });
-  const interval = widened(sampled, lastingMargins(services[service], "downtime"));
+  const interval = withUnseen(
+    widened(sampled, lastingMargins(services[service], "downtime")),
+    services[service],
+  );
   return { ...interval, upper: Math.max(interval.estimate, Math.min(interval.upper, overall.upper)) };
 }

@@ -61,12 +61,10 @@ export const OBJECTIVE_TOLERANCE = 1e-12;
 
 /**
  * Estimates the share of years that reach `availability` and have no outage longer than `longest` seconds.
- * Markov's inequality may raise the lower end of the confidence interval. For example, if a failing year
- * needs an hour of downtime and the mean is at most 6 minutes, at least 90 % of years pass. This helps most
- * if no failing year was observed. `isJudged` says that a verdict rests on the share.
+ * `isJudged` says that a verdict rests on the share.
  */
 export function compliantYearShare(
-  { accumulator, years: all, unavailability }: ServiceSource,
+  { accumulator, years: all }: ServiceSource,
   { availability = 0, longest = Infinity }: Omit<YearObjective, "years">,
   isJudged = false,
 ): Interval | undefined {
@@ -77,10 +75,7 @@ export function compliantYearShare(
       ? years?.upTo(allowed)
       : years?.withoutOutageOver(longest, availability > 0 ? allowed : undefined);
   const { below, above } = lastingMargins(accumulator, "breaches");
-  const share = sampled && widened(sampled, { below: above, above: below });
-  const markovBound = 1 - (unavailability.upper * YEAR) / Math.min(allowed, longest);
-  if (share === undefined || markovBound <= share.lower || markovBound > share.estimate) return share;
-  return { ...share, lower: markovBound, method: `${share.method}; bounded by the mean downtime` };
+  return sampled && widened(sampled, { below: above, above: below });
 }
 
 /**

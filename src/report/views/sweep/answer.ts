@@ -39,6 +39,15 @@ export function answerOf(data: SweepData): SweepAnswer {
       "No design is selected, because none can carry its load after the failures that it is meant to survive.";
     return { sentences: [conclusion], tone: "bad", goal };
   }
+  if (design !== undefined && isInDoubt(data, selection, design)) {
+    const conclusion = `The selection is undecided. Design ${designName(data, design)} leads, but a failure that it has not seen could reverse that.`;
+    return {
+      sentences: [conclusion, ...exclusionSentences(data), effort(selection)],
+      tone: "warn",
+      design,
+      goal,
+    };
+  }
   const sentencesOf = goal === "cheapest" ? cheapestSentences : lowestDowntimeSentences;
   const [conclusion, certainty] = sentencesOf(data, selection, design);
   const decidedTone = design === undefined ? "bad" : "good";
@@ -55,6 +64,13 @@ export function answerOf(data: SweepData): SweepAnswer {
     design,
     goal,
   };
+}
+
+/** Returns whether a selection is undecided because of unseen failures, and not because of its limit. */
+function isInDoubt({ run }: SweepData, { decided, points }: StoredSelection, design: DesignResult): boolean {
+  if (decided || !run.diagnostics?.some(({ code }) => code === "unseen-failure")) return false;
+  const isAtLimit = points.some(({ replications }) => replications >= run.replications.per_point);
+  return !(isAtLimit || run.interrupted) || points[design.number].standing === "undecided";
 }
 
 function exclusionSentences({ run: { overloaded = [] } }: SweepData): string[] {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { rowsOf } from "../../../../src/metrics/accumulators/columns.ts";
 import { replicate } from "../../../../src/runner/pool/replicate.ts";
+import { rowsOf } from "../../../../src/tables/batch-rows.ts";
 import { REPLICATIONS } from "../../../../src/tables/tables.ts";
 import type { ReplicationBatch } from "../../../../workers/task.ts";
 import { LocalRunner, StubSimulator } from "../../../support/simulator.ts";

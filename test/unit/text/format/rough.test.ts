@@ -32,3 +32,10 @@ test.each([
 ])("a probability of %d with an interval of width %d is printed as %s", (chance, width, text) => {
   expect(roughChance(chance, width)).toBe(text);
 });
+
+test("a distant upper bound has its own unit, and does not round off the estimate", () => {
+  expect(roughly({ estimate: 21, lower: 19, upper: 950 }, TIME)).toEqual({
+    estimate: "21 s",
+    interval: "19 s … 16 min",
+  });
+});

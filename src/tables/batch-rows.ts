@@ -1,10 +1,5 @@
-import {
-  type ColumnArray,
-  type ColumnBatch,
-  type ColumnsOf,
-  slicedBatch,
-  type Table,
-} from "../../tables/table.ts";
+/** Reads the rows of one table from the column batches of a simulation. */
+import { type ColumnArray, type ColumnBatch, type ColumnsOf, slicedBatch, type Table } from "./table.ts";
 
 /** The rows of a table that a worker task returned, as typed arrays keyed by column name. */
 export interface Rows<T extends Table> {

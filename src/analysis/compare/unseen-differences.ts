@@ -1,0 +1,52 @@
+/** Allows for the failures that plain runs have not seen, in the difference between two variants. */
+import type { RunAccumulator } from "../../metrics/accumulators/run-accumulator.ts";
+import type { LastingMargins } from "../../metrics/definitions/service/lasting-margins.ts";
+import {
+  isMaterial,
+  type UnseenFailure,
+  unseenFailures,
+} from "../../metrics/definitions/service/unseen-failures.ts";
+import type { Interval } from "../../statistics/interval.ts";
+
+/** The most that each unseen failure could add to a metric, by a name that matches across variants. */
+export type UnseenAmounts = ReadonlyMap<string, number>;
+
+/** Returns what each unseen failure of the service with the index `service` could add to a metric. */
+export function unseenAmounts(
+  { model, services }: RunAccumulator,
+  service: number,
+  amountOf: (failure: UnseenFailure) => number,
+): UnseenAmounts {
+  return new Map(
+    unseenFailures(services[service]).map((failure) => [model.causes[failure.cause], amountOf(failure)]),
+  );
+}
+
+/** Returns what each unseen failure could add to the cost of downtime per second. */
+export function unseenCosts(run: RunAccumulator): UnseenAmounts {
+  const costs = new Map<string, number>();
+  for (const { service, perSecond } of run.model.cost?.downtime ?? [])
+    for (const [cause, cost] of unseenAmounts(run, service, ({ share }) => share * perSecond))
+      costs.set(cause, cost + (costs.get(cause) ?? 0));
+  return costs;
+}
+
+/**
+ * Returns how far unseen failures could move `difference`, which is `later` minus `earlier`. A failure that
+ * harms both variants alike moves nothing.
+ */
+export function unseenMargins(
+  { estimate, lower, upper }: Interval,
+  earlier: UnseenAmounts = new Map(),
+  later: UnseenAmounts = new Map(),
+): LastingMargins {
+  const [below, above] = [excessOf(earlier, later), excessOf(later, earlier)];
+  return {
+    below: isMaterial(below, estimate, estimate - lower) ? below : 0,
+    above: isMaterial(above, estimate, upper - estimate) ? above : 0,
+  };
+}
+
+function excessOf(own: UnseenAmounts, other: UnseenAmounts): number {
+  return [...own].reduce((sum, [cause, amount]) => sum + Math.max(0, amount - (other.get(cause) ?? 0)), 0);
+}

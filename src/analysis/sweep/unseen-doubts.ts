@@ -1,0 +1,50 @@
+/** Withdraws a selection that a failure could reverse which its plain replications have not seen. */
+import { isWidenedForUnseen } from "../../metrics/definitions/service/unseen-failures.ts";
+import type { PointResult } from "./point-record.ts";
+import type { SweepChoice } from "./selector.ts";
+
+/** Returns `choice`, but undecided if unseen failures could make the selected design the wrong one. */
+export function withUnseenDoubts(choice: SweepChoice, results: readonly PointResult[]): SweepChoice {
+  const { selected, goal, standings } = choice;
+  if (selected === undefined) return choice;
+  if (mayMissSlo(results[selected]))
+    return { ...choice, isDecided: false, standings: standings.with(selected, "undecided") };
+  if (goal === "cheapest") return choice;
+  const rivals = [...results.keys()].filter(
+    (point) => point !== selected && mayBeBetter(point, choice, results),
+  );
+  if (rivals.length === 0) return choice;
+  return {
+    ...choice,
+    isDecided: false,
+    standings: standings.map((standing, point) => (rivals.includes(point) ? "standing" : standing)),
+  };
+}
+
+function mayMissSlo({ services }: PointResult): boolean {
+  return services
+    .flatMap(({ thresholds }) => thresholds)
+    .some(
+      ({ verdict, reached }) =>
+        verdict === "undecided" && reached !== undefined && isWidenedForUnseen(reached),
+    );
+}
+
+/** Returns whether the selected design could lose its lead over `point` once unseen failures count. */
+function mayBeBetter(point: number, choice: SweepChoice, results: readonly PointResult[]): boolean {
+  const {
+    selected = point,
+    services: [service],
+    indifference: [zone],
+    standings,
+  } = choice;
+  if (standings[point] !== "eliminated" && standings[point] !== "alike") return false;
+  const downtimeWithUnseen = ({ services, unseen = [] }: PointResult): number => {
+    const seen =
+      services.find(({ name }) => name === service)?.metrics.downtime_per_year.estimate ?? Infinity;
+    return seen + (unseen.find((finding) => finding.service === service)?.downtime_per_year_s ?? 0);
+  };
+  const own = results[selected];
+  const hasUnseen = own.unseen?.some((finding) => finding.service === service) ?? false;
+  return hasUnseen && downtimeWithUnseen(own) > downtimeWithUnseen(results[point]) + zone;
+}

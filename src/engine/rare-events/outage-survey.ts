@@ -1,0 +1,192 @@
+/**
+ * Surveys the outages that a model's failures can cause, so that a plain run can tell which of them it has
+ * missed. The survey forces each class of failure in the model's structure: alone, during planned work and
+ * on top of other failures. Its weights are then scaled to the failure rates of any design of that structure.
+ */
+import { isExponential, isNever, mean } from "../../kernel/distributions.ts";
+import { NONE } from "../../kernel/none.ts";
+import type { Model } from "../../model/model.ts";
+import { STRUCTURE_RATE } from "../../model/structure.ts";
+import { rowsOf } from "../../tables/batch-rows.ts";
+import { OUTAGES } from "../../tables/tables.ts";
+import type { BranchPoint } from "./branch-path.ts";
+import { type BranchPlan, costsOf, firstPlan, overheadInEvents, relativeEventCost } from "./branch-plan.ts";
+import { BranchingSimulation } from "./branching-simulation.ts";
+import type { PilotStatistics } from "./pilot-statistics.ts";
+import type { Probe } from "./probes.ts";
+import type { SourceClass } from "./source-classes.ts";
+import { AFTER_FIRST, UNDISTURBED } from "./strata.ts";
+import { DEFAULT_BRANCH_EVENTS, OUTAGE_SURVEY } from "./tuning.ts";
+import { expectedFailures, timedSources } from "./unforced-classes.ts";
+import { meanTally, rareDraws } from "./unforced-effects.ts";
+
+/** An outage that followed forced failures in a survey. */
+export interface SurveyedOutage {
+  readonly service: number;
+  readonly cause: number;
+  readonly seconds: number;
+  /** The expected number of such outages per replication. */
+  readonly weight: number;
+  /** The forced failures that led to it, as `SourceNumbers` numbers them. */
+  readonly sources: readonly number[];
+}
+
+/** A survey has its own seed, so that its result depends on the structure alone. */
+const SEED = "outage survey";
+
+/** Surveys `structure`, which must come from `structureOf`. */
+export function surveyOutages(structure: Model): SurveyedOutage[] {
+  const survey = new Survey(structure);
+  return survey.hasClasses ? survey.run() : [];
+}
+
+/** Scales the weights of a survey of the structure of `model` to its failure rates. */
+export function atRatesOf(model: Model, outages: readonly SurveyedOutage[]): SurveyedOutage[] {
+  const timed = timedSources(model);
+  const factors = new Map<number, number>();
+  const factorOf = (source: number): number => {
+    const process = timed[source];
+    // A failure on demand keeps its chance in the structure.
+    if (process === undefined || isNever(process.lifetime)) return 1;
+    const isConstant = isExponential(process.lifetime) && process.aged === undefined;
+    const rate = isConstant ? 1 / mean(process.lifetime) : expectedFailures(model, process) / model.horizon;
+    return rate / STRUCTURE_RATE;
+  };
+  for (const source of new Set(outages.flatMap(({ sources }) => sources)))
+    factors.set(source, factorOf(source));
+  return outages.map((outage) => ({
+    ...outage,
+    weight: outage.sources.reduce((weight, source) => weight * factors.get(source)!, outage.weight),
+  }));
+}
+
+/** The outages of one replication of a survey, and what its branches cost. */
+interface Round {
+  readonly outages: SurveyedOutage[];
+  readonly statistics: PilotStatistics;
+}
+
+class Survey {
+  private readonly structure: Model;
+  private readonly simulation: BranchingSimulation;
+  /** The limit on the survey's work, in events of this model. */
+  private readonly budget: number;
+  private spent = 0;
+  private replications = 0;
+
+  constructor(structure: Model) {
+    this.structure = structure;
+    this.simulation = new BranchingSimulation(structure);
+    this.budget = OUTAGE_SURVEY.events / relativeEventCost(structure);
+  }
+
+  get hasClasses(): boolean {
+    return this.simulation.classes.length > 0;
+  }
+
+  run(): SurveyedOutage[] {
+    const singles = this.singlesPlan();
+    const first = this.simulate(singles);
+    return [...this.outagesWithOverlaps(singles, first), ...this.outagesAfterRareDraws(singles, first)];
+  }
+
+  /** Each round finds the states in which the next can force one more failure. A large model has only one. */
+  private outagesWithOverlaps(singles: BranchPlan, first: Round): SurveyedOutage[] {
+    if (!this.canRepeat(first)) return first.outages;
+    const second = this.simulate(this.overlapsPlan(singles, first));
+    const plan = this.overlapsPlan(singles, second);
+    const later: Round[] = [];
+    // Further rounds also draw further placements.
+    while (later.length < OUTAGE_SURVEY.rounds && this.canRepeat(later.at(-1) ?? second))
+      later.push(this.simulate(plan));
+    const rounds = later.length > 0 ? later : [second];
+    return rounds.flatMap((round) => scaled(round.outages, 1 / rounds.length));
+  }
+
+  /** Returns a plan that forces each class while nothing else has failed. */
+  private singlesPlan(): BranchPlan {
+    const { classes } = this.simulation;
+    const { instances, horizon } = this.structure;
+    const plan = firstPlan(classes, this.structure);
+    const share = this.budget / OUTAGE_SURVEY.rounds / classes.length;
+    classes.forEach((sourceClass, i) => {
+      // A shared component can take down all instances of its share of the site.
+      const cost = DEFAULT_BRANCH_EVENTS + instances.length / sourceClass.members.length;
+      const branches = Math.max(
+        OUTAGE_SURVEY.branchesMin,
+        Math.min(wantedBranches(sourceClass), share / cost),
+      );
+      plan.frequencies[UNDISTURBED * classes.length + i] = branches / horizon;
+    });
+    return plan;
+  }
+
+  /** Extends `singles` to the states with planned work or failures in progress that `round` has reached. */
+  private overlapsPlan(singles: BranchPlan, { statistics }: Round): BranchPlan {
+    const { classes } = this.simulation;
+    const { exposure } = statistics;
+    const costs = costsOf(classes, statistics);
+    const isOverlap = (cell: number): boolean => cell >= classes.length && exposure[cell] > 0;
+    const share = this.budget / OUTAGE_SURVEY.rounds / [...exposure.keys()].filter(isOverlap).length;
+    const frequencies = singles.frequencies.map((frequency, cell) => {
+      if (!isOverlap(cell)) return frequency;
+      const isPair = cell < (AFTER_FIRST + classes.length) * classes.length;
+      const wanted = wantedBranches(classes[cell % classes.length]) * (isPair ? 1 : OUTAGE_SURVEY.deepFactor);
+      return Math.min(wanted, share / costs[cell]) / exposure[cell];
+    });
+    return { ...singles, frequencies };
+  }
+
+  /** Repeats `round` for each rare failure on demand that cannot be forced, with a raised chance. */
+  private outagesAfterRareDraws(plan: BranchPlan, round: Round): SurveyedOutage[] {
+    return rareDraws([round.statistics.probed!], 1).flatMap(({ raised }) => {
+      // One round expects only three such failures, and so would miss them in one survey of twenty.
+      const samples: SurveyedOutage[][] = [];
+      while (samples.length < OUTAGE_SURVEY.rounds && this.canRepeat(round)) {
+        const { outages, statistics } = this.simulate(plan, { raised });
+        const [usual, added] = (["weighted", "added"] as const).map((figure) =>
+          meanTally([statistics.probed!], raised.kind, figure),
+        );
+        samples.push(added > 0 ? scaled(outages, usual / (usual + added)) : []);
+      }
+      return scaled(samples.flat(), 1 / samples.length);
+    });
+  }
+
+  private canRepeat({ statistics }: Round): boolean {
+    return this.spent + statistics.events + overheadInEvents(this.structure) <= this.budget;
+  }
+
+  private simulate(plan: BranchPlan, probe: Probe = {}): Round {
+    const { simulation } = this;
+    const paths: (readonly BranchPoint[])[] = [];
+    simulation.onBranch = (points) => paths.push([...points]);
+    this.spent += simulation.run(SEED, this.replications++, { ...plan, probe });
+    this.spent += overheadInEvents(this.structure);
+    const { rows, columns } = rowsOf(simulation.take(), OUTAGES);
+    const outages: SurveyedOutage[] = [];
+    for (let row = 0; row < rows; row++) {
+      if (columns.branch[row] === NONE) continue;
+      const path = paths[columns.branch[row]];
+      // The parent has already counted an outage that began before the last forced failure.
+      if (columns.start_s[row] < path.at(-1)!.time) continue;
+      outages.push({
+        service: columns.service[row],
+        cause: columns.cause[row],
+        seconds: columns.duration_s[row],
+        weight: columns.weight[row],
+        sources: path.map(({ source }) => source),
+      });
+    }
+    return { outages, statistics: simulation.takePilotStatistics() };
+  }
+}
+
+/** Returns the branches per round that reach every member of a class over the rounds of a survey. */
+function wantedBranches({ members }: SourceClass): number {
+  return Math.max(OUTAGE_SURVEY.branches, members.length);
+}
+
+function scaled(outages: readonly SurveyedOutage[], factor: number): SurveyedOutage[] {
+  return outages.map((outage) => ({ ...outage, weight: factor * outage.weight }));
+}

@@ -1,0 +1,63 @@
+/** Warns about the failures that a plain run has not seen, where they have widened an interval. */
+import { causeName } from "../../text/format/cause-name.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { YEAR } from "../../text/units.ts";
+import { roundedUp, type UnseenFigures } from "../../warnings/precision-catalog.ts";
+import { toWarning, type Warning } from "../../warnings/warning.ts";
+import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
+import {
+  isWidenedForUnseen,
+  replicationsToSee,
+  unseenFailures,
+  unseenShareOf,
+} from "../definitions/service/unseen-failures.ts";
+import type { ServiceEstimates } from "./result.ts";
+
+/** A further cause is counted if it has at least this share of a service's unseen downtime. */
+const OTHER_CAUSE_SHARE = 0.1;
+
+/** The most harmful unseen failure of a service. */
+export interface UnseenFinding extends Omit<UnseenFigures, "method" | "designs"> {
+  readonly service: string;
+}
+
+/** Returns whether unseen failures have widened the downtime of a service, or the part that an SLO counts. */
+export function hasUnseenFailures({ metrics, thresholds }: ServiceEstimates): boolean {
+  const intervals = [metrics.availability, ...thresholds.flatMap(({ reached }) => reached ?? [])];
+  return intervals.some(isWidenedForUnseen);
+}
+
+/** Describes the unseen failures of `service`, which must have some. `causes` names the root causes. */
+export function unseenFinding(
+  service: string,
+  accumulator: ServiceAccumulator,
+  causes: readonly string[],
+): UnseenFinding {
+  const failures = unseenFailures(accumulator);
+  const share = unseenShareOf(failures);
+  const [worst, ...rest] = failures;
+  const others = rest.filter((failure) => failure.share >= OTHER_CAUSE_SHARE * share);
+  return {
+    service,
+    cause: causeName(causes[worst.cause]),
+    unseen: worst.hasShorterOutages ? "long outages" : "all outages",
+    other_causes: others.length,
+    interval_s: accumulator.observed / worst.outages,
+    downtime_per_year_s: YEAR * share,
+    needed: roundedUp(Math.max(...[worst, ...others].map(replicationsToSee))),
+  };
+}
+
+/** Returns one warning for each cause, with the figures of the service that it could harm the most. */
+export function unseenWarnings(
+  findings: readonly UnseenFinding[],
+  { method, designs }: Pick<UnseenFigures, "method" | "designs">,
+): Warning[] {
+  const sorted = findings.toSorted((a, b) => b.downtime_per_year_s - a.downtime_per_year_s);
+  return grouped(sorted, ({ cause }) => cause).map(([, group]) => {
+    const [{ service: _service, ...figures }] = group;
+    const needed = group.reduce((most, finding) => Math.max(most, finding.needed), 0);
+    const parts = [...new Set(group.map(({ service }) => service))];
+    return toWarning({ code: "unseen-failure", parts, figures: { ...figures, needed, method, designs } });
+  });
+}
