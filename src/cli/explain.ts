@@ -29,7 +29,9 @@ Each value has one of these origins:
   field data        it comes from a data set that the scenario names
   platform default  it comes from the cluster's platform
   default           it is the default of the key or product option
-  assumption        it is an estimate without a verified source`;
+  assumption        it is an estimate without a verified source
+
+A scenario, a variant or --set can set each path, unless it is marked as fixed.`;
 
 async function explain(file: string, { json = false, variant, set }: ExplainArguments): Promise<void> {
   const { compile, resolveNames } = await import("../scenario/index.ts");
@@ -42,7 +44,8 @@ async function explain(file: string, { json = false, variant, set }: ExplainArgu
   // Resolving the names also compiles the scenario, so compiler errors are reported too.
   const names = resolveNames(resolved);
   const { name } = resolved;
-  const values = resolved.values.map((row) => {
+  const { markedValues } = await import("../scenario/load/fixed-values.ts");
+  const values = markedValues(resolved).map((row) => {
     const standsFor = names.get(row.path);
     return standsFor === undefined || standsFor === row.value ? row : { ...row, standsFor };
   });

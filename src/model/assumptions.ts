@@ -25,6 +25,20 @@ export interface Assumptions {
   readonly withData: readonly DataScalings[];
 }
 
+/** A recovery by responders that a model has by default, and that one key turns off. */
+export interface AssumedRecovery {
+  /** Responders restore a quorum that has lost its majority, or restart the instances of a failed host. */
+  readonly kind: "restore" | "restart";
+  /** The name of the quorum or the cluster. */
+  readonly subject: string;
+  /** The quorums or instances that it recovers, as components. */
+  readonly parts: readonly number[];
+  /** The shortest and longest wait before a restore, in seconds. */
+  readonly wait?: readonly [number, number];
+  /** The setting that turns it off, such as `services.api.rebuild: never`. */
+  readonly turnedOffBy: string;
+}
+
 /** How the wait of a service with data for its responders scales with assumptions. */
 export interface DataScalings {
   /** The service, as a component. */

@@ -6,7 +6,7 @@
  * refer to each other by index. Names serve only for display and for deriving random streams.
  */
 
-import type { Assumptions } from "./assumptions.ts";
+import type { AssumedRecovery, Assumptions } from "./assumptions.ts";
 import type { BadChange, Change, OperatorError } from "./changes.ts";
 import type { Cluster } from "./clusters.ts";
 import type { CommonCause } from "./common-causes.ts";
@@ -55,6 +55,7 @@ export interface Model {
   readonly cost?: Cost;
   /** The built-in failure rates and repair times that outages can depend on, if there are any. */
   readonly assumptions?: Assumptions;
+  readonly assumedRecoveries?: readonly AssumedRecovery[];
   /** The uncertain parameters, if the scenario has any. */
   readonly unknowns?: UncertainParameters;
   /** Run settings from the scenario file. Present only if the file uses the 0.1.0 scenario format. */

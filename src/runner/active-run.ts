@@ -19,7 +19,7 @@ import { momentsOf } from "../statistics/moments.ts";
 import { complementInterval } from "../statistics/nines.ts";
 import { writeRows } from "../storage/write-rows.ts";
 import type { Table } from "../tables/table.ts";
-import { CUT_SETS, IMPORTANCE, INPUTS, METRICS, RISKS } from "../tables/tables.ts";
+import { CAUSES, CUT_SETS, IMPORTANCE, INPUTS, METRICS, RISKS } from "../tables/tables.ts";
 import { YEAR } from "../text/units.ts";
 import { placementsExamined } from "../warnings/fatal-losses.ts";
 import type { Warning } from "../warnings/warning.ts";
@@ -316,11 +316,12 @@ async function writeEstimates(
   folder: string,
   { metadata, stored }: TableLayout,
 ): Promise<Record<string, number>> {
-  const { services, risks } = estimates;
+  const { services, risks, causes } = estimates;
   const written: Record<string, number> = {};
   for (const [table, rows] of [
     [METRICS, metricRows(estimates, model)],
     [RISKS, risks],
+    [CAUSES, causes],
     ...(model.unknowns ? [[INPUTS, inputRows(model, metadata.seed)] as const] : []),
     [IMPORTANCE, services.flatMap(({ importance }) => importance)],
     [CUT_SETS, services.flatMap(({ cutSets }) => cutSets)],

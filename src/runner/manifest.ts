@@ -3,6 +3,7 @@
 import type { RunAccumulator } from "../metrics/accumulators/run-accumulator.ts";
 import { costTotals } from "../metrics/definitions/cost.ts";
 import type { Threshold } from "../metrics/definitions/service/thresholds.ts";
+import { causeWarnings } from "../metrics/estimates/cause-warnings.ts";
 import { maintenanceWarnings } from "../metrics/estimates/maintenance-warnings.ts";
 import { manifestHead, type RunManifest } from "../metrics/estimates/manifest.ts";
 import type { Estimates, ServiceResult } from "../metrics/estimates/result.ts";
@@ -82,6 +83,7 @@ export function runManifest(
       ...(interrupted ? [toWarning({ code: "interrupted", parts: [], figures: replications })] : []),
       ...scenario.warnings(),
       ...(isScripted ? [] : statisticalWarnings),
+      ...causeWarnings(accumulator),
       ...singlePoints,
       ...maintenanceWarnings(accumulator),
       ...(isScripted ? [] : defaultWarnings(scenario.defaultRates, services)),

@@ -1,6 +1,6 @@
 /** Opens a stored table of any format as a table of the current format. The file itself is never changed. */
 import { tableFromFormat1 } from "../compat/storage/format-1-tables.ts";
-import { MAINTENANCE_DELAYS, STUN_TIME } from "../tables/schemas/activity.ts";
+import { MAINTENANCE_DELAYS, REBALANCING_EVICTIONS, STUN_TIME } from "../tables/schemas/activity.ts";
 import { DIFFERENCES, ORDER_CHANCE } from "../tables/schemas/differences.ts";
 import { DISPLACED_BY, PLANNED_TIMES } from "../tables/schemas/outages.ts";
 import { DEGRADED_TIME } from "../tables/schemas/replications.ts";
@@ -56,6 +56,8 @@ const MIGRATIONS: Readonly<Record<number, Migration>> = {
   10: (source) => source,
   // Format 12 only adds unforced.arrow and optional fields.
   11: (source) => source,
+  12: (source, table) =>
+    table === ACTIVITY.name ? withConstantColumn(source, REBALANCING_EVICTIONS) : source,
 };
 
 /**

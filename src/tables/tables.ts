@@ -7,6 +7,7 @@
 import { ACTIVITY } from "./schemas/activity.ts";
 import { ADVICE } from "./schemas/advice.ts";
 import { BATCH_METRICS, VERDICTS } from "./schemas/batch.ts";
+import { CAUSES } from "./schemas/causes.ts";
 import { CHAINS } from "./schemas/chains.ts";
 import { CONTINGENCIES } from "./schemas/contingencies.ts";
 import { CUT_SETS } from "./schemas/cut-sets.ts";
@@ -35,6 +36,7 @@ export {
   ACTIVITY,
   ADVICE,
   BATCH_METRICS,
+  CAUSES,
   CHAINS,
   CONTINGENCIES,
   CUT_SETS,
@@ -66,6 +68,7 @@ export {
 export const TABLES: readonly Table[] = [
   METRICS,
   RISKS,
+  CAUSES,
   DIFFERENCES,
   REPLICATIONS,
   INPUTS,

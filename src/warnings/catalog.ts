@@ -6,12 +6,14 @@
 
 import { formatCount, formatDuration, formatWholePercent, pluralize } from "../text/format/format.ts";
 import { nameList } from "../text/format/name-list.ts";
+import { CAUSE_WARNINGS } from "./cause-catalog.ts";
 import { EFFECT_SETTINGS } from "./effect-catalog.ts";
 import { IMPORT_WARNINGS } from "./import-catalog.ts";
 import { OVERLOAD } from "./overload-catalog.ts";
 import { type PlacementShare, placementShareText } from "./placement-share.ts";
 import { noFailoverNodeText, POD_SETTINGS, POD_SINGLE_POINTS, pendingPodsText } from "./pod-catalog.ts";
 import { PRECISION_WARNINGS } from "./precision-catalog.ts";
+import { type SettingEffect, settingEffectText } from "./setting-effects.ts";
 import { SITE_SETTINGS, STORAGE_SINGLE_POINTS } from "./site-catalog.ts";
 
 type WarningParts = readonly string[];
@@ -39,6 +41,10 @@ const INTERRUPTION = {
 } satisfies WarningDefinitions;
 
 const SCENARIO = {
+  "mistyped-variant-path": {
+    description: "A path in a variant adds or removes something that seems to be misspelled.",
+    message: (_, figures: SettingEffect) => `This path ${settingEffectText(figures)}`,
+  },
   "control-plane-hosts": {
     description: "The control plane reserves hosts by default.",
     message: (hosts, { platform }: { platform: string }) =>
@@ -379,6 +385,7 @@ export const CATALOG = {
   statistics: STATISTICS,
   "single point of failure": SINGLE_POINTS,
   maintenance: MAINTENANCE,
+  "root cause": CAUSE_WARNINGS,
   default: DEFAULTS,
   import: IMPORT_WARNINGS,
   sweep: SWEEP,
@@ -391,6 +398,7 @@ const ENTRIES = {
   ...STATISTICS,
   ...SINGLE_POINTS,
   ...MAINTENANCE,
+  ...CAUSE_WARNINGS,
   ...DEFAULTS,
   ...IMPORT_WARNINGS,
   ...SWEEP,

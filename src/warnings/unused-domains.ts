@@ -9,8 +9,9 @@ import type { ScenarioFinding } from "./warning.ts";
 /** Finds the failure domains that contain nothing and that nothing depends on. */
 export function unusedDomains({ scenario, raw }: Resolved, model: Model): ScenarioFinding[] {
   const needed = neededDomains(model);
-  // A domain that only a script, a planned change or a link mentions still counts as unused.
-  const words = new Set(wordsIn({ ...raw, script: undefined, changes: undefined, gaps: undefined }));
+  // A domain that only the title, a script, a planned change or a link mentions still counts as unused.
+  const { title: _title, script: _script, changes: _changes, gaps: _gaps, ...rest } = raw;
+  const words = new Set(wordsIn(rest));
   return Object.entries(scenario.domains ?? {}).flatMap(([name, { kind }]): ScenarioFinding[] => {
     const isMember = (candidate: string) => candidate === name || candidate.replace(/-\d+$/, "") === name;
     const members = model.domains.flatMap((domain, index) => (isMember(domain.name) ? [index] : []));

@@ -39,6 +39,7 @@ import { twoMemberQuorums } from "./two-member-quorums.ts";
 import { twoSiteWarnings } from "./two-sites.ts";
 import { unpairedDependencies } from "./unpaired.ts";
 import { unusedDomains } from "./unused-domains.ts";
+import { mistypedVariantPaths } from "./variant-paths.ts";
 import {
   type ScenarioFinding,
   toWarning,
@@ -90,6 +91,7 @@ function findingsIn(resolved: Resolved, model: Model): ScenarioFinding[] {
     ...noFailoverMemory(resolved.scenario, model),
   ];
   return [
+    ...mistypedVariantPaths(resolved),
     ...controlPlaneHosts(resolved.scenario, model),
     ...ofCapacity,
     ...failoverOverload(model, ofCapacity),

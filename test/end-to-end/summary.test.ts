@@ -157,7 +157,7 @@ ciTest(
     const site = SITE.replace("repair: 5h", "repair: {unknown: 2h..8h}");
     const options = ["-n", "16", "--no-report", "-o"];
     expect(await printed("run", site, ...options, "one")).toContain(
-      'Measuring "room outage repair" would narrow the CI most.',
+      "Measuring the time to repair outages of room would narrow the CI most.",
     );
     await printed("run", site, ...options, "two", "-w", "2");
     expect(

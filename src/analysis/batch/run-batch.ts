@@ -113,7 +113,12 @@ async function withBatchFolder<T>(
       folder: join(folder, member.folder),
       runner: await workers.runnerFor(member),
       signal,
-      onProgress: (progress) => onProgress?.(progress, members.indexOf(member)),
+      onProgress: (progress) => {
+        const index = members.indexOf(member);
+        const { overall: own } = progress;
+        const overall = own && ((): number => (index + own()) / members.length);
+        onProgress?.({ ...progress, overall }, index);
+      },
     })).finally(() => workers.close());
   } catch (error) {
     return closeAndThrow(output, error);

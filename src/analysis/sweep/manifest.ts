@@ -14,7 +14,7 @@ import { FAILURE_BASES, overloadText } from "../../warnings/overload-catalog.ts"
 import type { SweepOutcome } from "./outcome.ts";
 import { isRange, type Parameter } from "./parameter.ts";
 import { GOALS, STANDINGS, type SweepChoice } from "./selector.ts";
-import { sweepWarnings } from "./warnings.ts";
+import { designWarnings, sweepWarnings } from "./warnings.ts";
 
 const SCALAR = z.union([z.string(), z.number(), z.boolean(), z.null()]);
 
@@ -152,7 +152,15 @@ export function sweepManifest(outcome: SweepOutcome): SweepManifest {
     points.flatMap((point) => point.unseen ?? []),
     { method: options.method === "plain" ? "requested" : "chosen", designs: choice ? "selected" : "all" },
   );
-  return { ...run, diagnostics: sweepWarnings(run, points, [...unseen, ...lasting, ...sweep.warnings]) };
+  return {
+    ...run,
+    diagnostics: sweepWarnings(run, points, [
+      ...unseen,
+      ...lasting,
+      ...designWarnings(points),
+      ...sweep.warnings,
+    ]),
+  };
 }
 
 function parameterJson({ name, paths, values }: Parameter): StoredParameter {

@@ -2,12 +2,16 @@
 
 import type { ReplicationBatch } from "../../../workers/task.ts";
 import type { LastingEffect } from "../../engine/rare-events/lasting-effects.ts";
+import { AttributedDowntime, addAttributed } from "../../metrics/accumulators/attributed-downtime.ts";
+import type { RecoverySavings } from "../../metrics/accumulators/recovery-savings.ts";
+import type { ModelSummary } from "../../metrics/accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
-import { type ObservedModel, ServiceAccumulators } from "../../metrics/accumulators/service-accumulators.ts";
+import { ServiceAccumulators } from "../../metrics/accumulators/service-accumulators.ts";
 import { undersampledEffects } from "../../metrics/definitions/service/lasting-margins.ts";
 import { sloValues } from "../../metrics/definitions/service/slo-values.ts";
 import type { Slo } from "../../metrics/definitions/service/thresholds.ts";
 import { unavailabilities } from "../../metrics/definitions/service/unavailability.ts";
+import { causeWarnings } from "../../metrics/estimates/cause-warnings.ts";
 import { estimateService } from "../../metrics/estimates/estimate.ts";
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import {
@@ -16,7 +20,10 @@ import {
   unseenFinding,
 } from "../../metrics/estimates/unseen-warnings.ts";
 import type { GroupMeans } from "../../statistics/sensitivity/noisy-output.ts";
+import { rowsOf } from "../../tables/batch-rows.ts";
+import { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
+import type { Warning } from "../../warnings/warning.ts";
 import type { WatchedService } from "./candidates.ts";
 import type { PointObservations } from "./selector.ts";
 
@@ -35,6 +42,8 @@ export interface PointResult {
   readonly undersampled?: readonly LastingEffect[];
   /** The unseen failures that have widened an interval. */
   readonly unseen?: readonly UnseenFinding[];
+  /** The warnings about rebalancers and assumed recoveries. */
+  readonly warnings?: readonly Warning[];
 }
 
 export interface PointService extends ServiceEstimates {
@@ -67,18 +76,20 @@ export const GROUPS = 30;
  */
 const OUTAGES_MAX = 20_000;
 
-type PointModel = ObservedModel & { readonly causes?: readonly string[] };
-
 export class PointRecord implements PointObservations {
   readonly #watched: readonly WatchedService[];
-  readonly #model: PointModel;
+  readonly #model: ModelSummary;
   readonly #records: ServiceAccumulators;
+  readonly #attributed: readonly AttributedDowntime[];
+  readonly #savings: RecoverySavings | undefined;
   #replications = 0;
   #events = 0;
 
-  constructor(watched: readonly WatchedService[], model: PointModel) {
+  constructor(watched: readonly WatchedService[], model: ModelSummary) {
     this.#watched = watched;
     this.#model = model;
+    this.#attributed = model.services.map(() => new AttributedDowntime());
+    this.#savings = model.createSavings?.();
     const numbers = watched.map(({ index }) => index);
     const needsOutages = watched.some(({ yearly, budgets }) => yearly !== undefined || budgets !== undefined);
     this.#records = new ServiceAccumulators(model, numbers, needsOutages ? undefined : OUTAGES_MAX);
@@ -91,6 +102,9 @@ export class PointRecord implements PointObservations {
   /** Adds the next batch of replications, which must arrive in order. */
   add({ batches, events, from, to }: ReplicationBatch): void {
     this.#records.add(batches);
+    const outages = rowsOf(batches, OUTAGES);
+    addAttributed(this.#attributed, this.#model.levels, rowsOf(batches, REPLICATIONS), outages);
+    for (let row = 0; row < outages.rows; row++) this.#savings?.addOutage(outages.columns, row);
     this.#replications += to - from;
     this.#events += events;
   }
@@ -124,10 +138,16 @@ export class PointRecord implements PointObservations {
       events: this.#events,
       services,
       groupCounts,
+      warnings: causeWarnings({
+        model: this.#model,
+        attributed: this.#attributed,
+        savings: this.#savings,
+        replications: this.#replications,
+      }),
       undersampled: numbers.map(recordOf).flatMap(undersampledEffects),
       unseen: services.flatMap((service, i) =>
         hasUnseenFailures(service)
-          ? unseenFinding(service.name, recordOf(numbers[i]), this.#model.causes ?? [])
+          ? unseenFinding(service.name, recordOf(numbers[i]), this.#model.causes)
           : [],
       ),
     };

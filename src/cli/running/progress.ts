@@ -227,9 +227,10 @@ function workText(
 ): string {
   if (own !== undefined) return `${formatCount(done)} of ${formatCount(of)} ${own}`;
   const rate = done / Math.max(elapsed, 1e-3);
-  const isPredictable = overall === undefined && done > 0 && phase !== "pilot" && phase !== "learn";
-  const seconds = isPredictable ? (of - done) / rate : whole;
-  const left = seconds === undefined ? "" : `, ${formatWait(seconds)} left`;
+  const seconds = overall === undefined && done > 0 ? (of - done) / rate : whole;
+  // Only the end of a pilot shows how much work follows it.
+  const isPilot = phase === "pilot" || phase === "learn";
+  const left = seconds === undefined || isPilot ? "" : `, ${formatWait(seconds)} left`;
   const speed = rate >= 1 ? `${formatCount(rate)}/s` : `${formatCount(rate * 60)}/min`;
   return `${formatCount(done)} of ${formatCount(of)}${counted}, ${speed}${left}`;
 }

@@ -244,6 +244,8 @@ export class Events extends SiteEvents {
    * arrived.
    */
   guestLost(_instance: number): void {}
+  /** A rebalancer is about to restart an instance that it cannot or may not migrate. */
+  rebalancerEvicting(_instance: number): void {}
   /**
    * A migration that had started has ended, successfully or not. Times are in seconds, and `transferred` is
    * in bytes.

@@ -51,6 +51,7 @@ export class Activity extends Listener {
   private readonly demanded: Float64Array;
   /** Each cluster's accumulated unmet CPU demand, in core-seconds. */
   private readonly unmet: Float64Array;
+  private readonly evictions: Float64Array;
   private readonly drainsBlocked: Float64Array;
   private readonly drainsAbandoned: Float64Array;
   /** The time for which the drain of each host is blocked. */
@@ -73,6 +74,7 @@ export class Activity extends Listener {
     this.unmetNow = arrays.float64(model.clusters.length);
     this.demanded = arrays.float64(model.clusters.length);
     this.unmet = arrays.float64(model.clusters.length);
+    this.evictions = arrays.float64(1);
     this.drainsBlocked = arrays.float64(1);
     this.drainsAbandoned = arrays.float64(1);
     this.blockedTime = new Stopwatches(engine, model.hosts.length);
@@ -106,6 +108,10 @@ export class Activity extends Listener {
     this.count(COUNTER.migrations);
     if (outcome !== COMPLETED) this.count(COUNTER.migrations_failed);
     if (reason === REBALANCING) this.count(COUNTER.rebalancing_moves);
+  }
+
+  override rebalancerEvicting(): void {
+    this.evictions[0]++;
   }
 
   override maintenanceBegan(host: number): void {
@@ -161,6 +167,7 @@ export class Activity extends Listener {
     columns.stun_s[row] = this.stunnedSeconds[0];
     columns.unmet_cpu_core_s[row] = sum(this.unmet);
     columns.demanded_cpu_core_s[row] = sum(this.demanded);
+    columns.rebalancing_evictions[row] = this.evictions[0];
     columns.drains_blocked[row] = this.drainsBlocked[0];
     columns.drains_abandoned[row] = this.drainsAbandoned[0];
     columns.drain_blocked_s[row] = this.blockedTime.stopAll();

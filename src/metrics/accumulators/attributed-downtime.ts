@@ -2,9 +2,16 @@
  * Accumulates a service's downtime by root cause, by level of the failed component (such as host or rack) and
  * by recovery phase (such as detection). Only replications with outages take up space.
  */
+
+import { PHASES } from "../../engine/attribution/phases.ts";
+import type { Levels } from "../../model/levels.ts";
+import { type Rows, rowsByReplication } from "../../tables/batch-rows.ts";
+import type { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
 import { Breakdown } from "./breakdown.ts";
 import { DegradedCauses } from "./degraded-causes.ts";
+import { DURATION_ROUNDING } from "./exceedances.ts";
 import { NumberList } from "./number-list.ts";
+import { replicationsOf } from "./service-accumulators.ts";
 
 /** The minimum duration of a long outage, in seconds. It excludes brief outages such as leader elections. */
 const LONG_OUTAGE_MIN = 60;
@@ -68,7 +75,7 @@ export class AttributedDowntime {
   addOutage(duration: number, cause: number, level: number, weight = 1): void {
     const last = this.downtimes.length - 1;
     this.outages.add(cause, weight, last);
-    if (duration >= LONG_OUTAGE_MIN) {
+    if (duration >= LONG_OUTAGE_MIN * (1 - DURATION_ROUNDING)) {
       this.longOutages.add(cause, weight, last);
       this.longDowntime.add(cause, weight * duration, last);
     }
@@ -79,5 +86,32 @@ export class AttributedDowntime {
   /** Adds weighted `seconds` of downtime in the recovery phase `phase` to the latest replication. */
   addPhase(phase: number, seconds: number): void {
     this.byPhase.add(phase, seconds, this.downtimes.length - 1);
+  }
+}
+
+/** Adds the rows of complete replications to the `attributed` downtime of every service. */
+export function addAttributed(
+  attributed: readonly AttributedDowntime[],
+  levels: Levels,
+  totals: Rows<typeof REPLICATIONS>,
+  { rows, columns }: Rows<typeof OUTAGES>,
+): void {
+  const { downtime_s, outages } = totals.columns;
+  const { service, duration_s, cause, part, weight } = columns;
+  const phases = PHASES.map((phase) => columns[`${phase}_s`]);
+  let row = 0;
+  const replications = replicationsOf(totals, attributed.length);
+  for (const { first, end } of rowsByReplication(replications, { rows, columns })) {
+    for (const downtime of attributed) {
+      downtime.addReplication(downtime_s[row], outages[row]);
+      row++;
+    }
+    for (let outage = first; outage < end; outage++) {
+      const level = part[outage] < 0 ? -1 : levels.of[part[outage]];
+      const downtime = attributed[service[outage]];
+      downtime.addOutage(duration_s[outage], cause[outage], level, weight[outage]);
+      for (let phase = 0; phase < phases.length; phase++)
+        if (phases[phase][outage] > 0) downtime.addPhase(phase, weight[outage] * phases[phase][outage]);
+    }
   }
 }

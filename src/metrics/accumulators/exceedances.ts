@@ -6,8 +6,8 @@ import { YEAR } from "../../text/units.ts";
 import { NumberList } from "./number-list.ts";
 import { wholeYears } from "./yearly-downtime.ts";
 
-/** The relative rounding error by which a difference of two times may exceed a limit that it equals. */
-const ROUNDING = 1e-7;
+/** The relative rounding error by which a difference of two times may differ from a limit that it equals. */
+export const DURATION_ROUNDING = 1e-7;
 
 export class Exceedances {
   /** The number of whole periods in a replication. A period is a year, or else the whole replication. */
@@ -33,7 +33,7 @@ export class Exceedances {
     warmUp: number,
     horizon: number,
   ) {
-    this.#limit = limit * (1 + ROUNDING);
+    this.#limit = limit * (1 + DURATION_ROUNDING);
     this.#warmUp = warmUp;
     const years = isScripted ? 0 : wholeYears(horizon - warmUp);
     // An outage that begins within its limit of the horizon cannot exceed it, which matters in a short run.

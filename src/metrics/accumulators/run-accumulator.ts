@@ -3,7 +3,6 @@
  * them.
  */
 
-import { PHASES } from "../../engine/attribution/phases.ts";
 import { COUNTERS } from "../../engine/observers/activity.ts";
 import {
   type LastingEffect,
@@ -19,6 +18,7 @@ import { softwareCauses } from "../../model/infrastructure.ts";
 import { type Levels, levelsOf } from "../../model/levels.ts";
 import type { Model } from "../../model/model.ts";
 import { causeNames, partNames } from "../../model/parts.ts";
+import { onlyEvicts } from "../../model/policies/rebalancing.ts";
 import type { Service, ServiceObjectives } from "../../model/services.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import {
@@ -39,10 +39,11 @@ import {
   VIOLATIONS,
 } from "../../tables/tables.ts";
 import { AssumedDowntime } from "./assumed-downtime.ts";
-import { AttributedDowntime } from "./attributed-downtime.ts";
+import { AttributedDowntime, addAttributed } from "./attributed-downtime.ts";
 import { CutSets } from "./cut-sets.ts";
 import { ImportanceAccumulator } from "./importance-accumulator.ts";
 import { NumberList } from "./number-list.ts";
+import { RecoverySavings } from "./recovery-savings.ts";
 import { addViolations, RuleAccumulator } from "./rule-accumulator.ts";
 import type { ServiceAccumulator } from "./service-accumulator.ts";
 import { replicationsOf, ServiceAccumulators } from "./service-accumulators.ts";
@@ -62,6 +63,7 @@ const ACTIVITY_COLUMNS = [
   "drain_blocked_s",
   "rollout_waiting_s",
   "stun_s",
+  "rebalancing_evictions",
 ] as const;
 export type ActivityColumn = (typeof ACTIVITY_COLUMNS)[number];
 
@@ -101,6 +103,10 @@ export interface ModelSummary {
   readonly cost?: Cost;
   readonly isMetricsOnly?: true;
   readonly assumptions?: Model["assumptions"];
+  /** Present if the model has assumed recoveries. */
+  readonly createSavings?: () => RecoverySavings;
+  /** The clusters whose rebalancer restarts instances that it could migrate. */
+  readonly restartingClusters?: readonly string[];
   /**
    * The name of each placement rule, whether it is mandatory, and the length of time over which violations
    * are measured. Undefined if the model has no placement rules.
@@ -148,10 +154,19 @@ export function summarizeModel(
     horizon: model.horizon,
     cost: model.cost,
     ...(model.isMetricsOnly ? { isMetricsOnly: true } : { assumptions: model.assumptions }),
+    ...(model.assumedRecoveries && { createSavings: () => new RecoverySavings(model) }),
+    restartingClusters: restartingClusters(model),
     ...(model.rules.length > 0 && {
       rules: { list: model.rules, observed: model.horizon - model.warmUp },
     }),
   };
+}
+
+function restartingClusters({ clusters, groups }: Model): string[] {
+  return clusters.flatMap(({ name, rebalancing }, index) => {
+    const restarts = groups.some(({ cluster, eviction }) => cluster === index && eviction === "restart");
+    return rebalancing.enabled && onlyEvicts(rebalancing) && restarts ? name : [];
+  });
 }
 
 /**
@@ -171,6 +186,7 @@ export class RunAccumulator {
   readonly cutSets: readonly CutSets[];
   /** The downtime by the assumed values that it rests on. Undefined if the model has none. */
   readonly assumed: AssumedDowntime | undefined;
+  readonly savings: RecoverySavings | undefined;
   readonly importance: ImportanceAccumulator;
   readonly activity: Readonly<Record<ActivityColumn, NumberList>>;
   readonly rules: readonly RuleAccumulator[];
@@ -186,6 +202,7 @@ export class RunAccumulator {
     this.attributed = model.services.map(() => new AttributedDowntime());
     this.cutSets = model.services.map(() => new CutSets());
     this.assumed = model.assumptions && new AssumedDowntime(model.assumptions);
+    this.savings = model.createSavings?.();
     this.importance = new ImportanceAccumulator(model.services.length, !uncertainty.isNone);
     this.rules = (model.rules?.list ?? []).map(() => new RuleAccumulator());
     const columns = ACTIVITY_COLUMNS.map((name) => [name, new NumberList()]);
@@ -228,7 +245,7 @@ export class RunAccumulator {
     this.#addDegraded(activity, rowsOf(batches, DEGRADED));
     this.#addActivity(activity);
     this.#serviceAccumulators.add(batches);
-    this.#addAttributed(totals, outages);
+    addAttributed(this.attributed, this.model.levels, totals, outages);
     if (this.rules.length > 0) this.#addRules(activity, rowsOf(batches, VIOLATIONS));
     if (this.model.isMetricsOnly) return;
     this.#addCutSets(outages, rowsOf(batches, CHAINS), rowsOf(batches, INCIDENTS));
@@ -251,28 +268,6 @@ export class RunAccumulator {
     this.#replications += rows;
   }
 
-  #addAttributed(totals: Rows<typeof REPLICATIONS>, { rows, columns }: Rows<typeof OUTAGES>): void {
-    const { attributed, model } = this;
-    const { downtime_s, outages } = totals.columns;
-    const { service, duration_s, cause, part, weight } = columns;
-    const phases = PHASES.map((phase) => columns[`${phase}_s`]);
-    let row = 0;
-    const replications = replicationsOf(totals, attributed.length);
-    for (const { first, end } of rowsByReplication(replications, { rows, columns })) {
-      for (const downtime of attributed) {
-        downtime.addReplication(downtime_s[row], outages[row]);
-        row++;
-      }
-      for (let outage = first; outage < end; outage++) {
-        const level = part[outage] < 0 ? -1 : model.levels.of[part[outage]];
-        const downtime = attributed[service[outage]];
-        downtime.addOutage(duration_s[outage], cause[outage], level, weight[outage]);
-        for (let phase = 0; phase < phases.length; phase++)
-          if (phases[phase][outage] > 0) downtime.addPhase(phase, weight[outage] * phases[phase][outage]);
-      }
-    }
-  }
-
   /**
    * Adds each outage's cut set, the failures that together caused it. `chains` lists those failures grouped
    * by outage, in the same order as `outages`.
@@ -290,6 +285,7 @@ export class RunAccumulator {
       const sets = this.cutSets[service[outage]];
       sets.addOutage(duration_s[outage], chains.columns, first, chain, weight[outage]);
       this.assumed?.addOutage(outages.columns, outage, chains.columns, first, chain, incidents);
+      this.savings?.addOutage(outages.columns, outage, chains.columns.part.subarray(first, chain));
     }
   }
 

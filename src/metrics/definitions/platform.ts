@@ -24,6 +24,7 @@ export const PLATFORM_METRICS = {
   migrations_per_year: counterRate("migrations", "live migrations per year"),
   migrations_failed_per_year: counterRate("migrations_failed", "failed live migrations per year"),
   rebalancing_moves_per_year: counterRate("rebalancing_moves", "rebalancing migrations per year", "alone"),
+  rebalancing_evictions_per_year: counterRate("rebalancing_evictions", "rebalancing evictions per year"),
   stun_per_year: {
     unit: "s/year",
     label: "stun time of live migrations per year",
@@ -108,8 +109,11 @@ function counterRate(column: ActivityColumn, label?: string, detail?: "alone"): 
     label,
     detail,
     format: formatNumber,
-    estimate: ({ accumulator: { activity, model }, ...options }) =>
-      ratePerYear(activity[column].values(), model.horizon, options),
+    estimate: ({ accumulator: { activity, model }, ...options }) => {
+      const counts = activity[column].values();
+      // A counter that an earlier format lacks is null.
+      return counts.some(Number.isNaN) ? undefined : ratePerYear(counts, model.horizon, options);
+    },
   };
 }
 

@@ -21,6 +21,7 @@ import type { ServiceSource } from "../definitions/service/source.ts";
 import { thresholdsOf } from "../definitions/service/thresholds.ts";
 import { unavailabilitiesOf, unavailabilityByInfrastructure } from "../definitions/service/unavailability.ts";
 import { SET_METRICS } from "../definitions/service-set.ts";
+import { causesOf } from "./causes.ts";
 import { cutSetsFor } from "./cut-sets.ts";
 import { importanceFor } from "./importance.ts";
 import type { Estimates, ServiceEstimates, ServiceResult, SetResult } from "./result.ts";
@@ -29,7 +30,7 @@ import { setsOf } from "./sets.ts";
 
 export function estimate(accumulator: RunAccumulator, confidence: number): Estimates {
   if (accumulator.replications === 0)
-    return { services: [], sets: [], risks: [], platform: {}, rules: [], cost: {} };
+    return { services: [], sets: [], risks: [], causes: [], platform: {}, rules: [], cost: {} };
   const { model, uncertainty } = accumulator;
   const services = unavailabilitiesOf(accumulator, confidence).map((unavailability, service) =>
     withRecord(
@@ -42,6 +43,11 @@ export function estimate(accumulator: RunAccumulator, confidence: number): Estim
     services,
     sets: estimateSets(accumulator, services, confidence),
     risks: model.isMetricsOnly ? [] : risksOf(accumulator, confidence),
+    causes: model.isMetricsOnly
+      ? []
+      : accumulator.attributed.flatMap((attributed, service) =>
+          causesOf(model, service, attributed, { confidence, uncertainty }),
+        ),
     platform: estimateAll(PLATFORM_METRICS, { accumulator, confidence, uncertainty }),
     rules: rules.map(({ name, must }, rule) => {
       const source = { accumulator: accumulator.rules[rule], observed, confidence, uncertainty };

@@ -2,6 +2,7 @@
  * The result of a run, from which all output is built. It is the same whether it is estimated from the
  * replications (estimate.ts) or read from a results folder (read.ts).
  */
+
 import type { Interval } from "../../statistics/interval.ts";
 import type { DOWNTIME_COST, ITEM_TOTALS } from "../definitions/cost.ts";
 import type { FamilyValuesOf, ValuesOf } from "../definitions/metric.ts";
@@ -12,6 +13,7 @@ import type { Objective } from "../definitions/service/objective.ts";
 import type { DOWNTIME_SHARES } from "../definitions/service/shares.ts";
 import type { Threshold } from "../definitions/service/thresholds.ts";
 import type { SET_METRICS } from "../definitions/service-set.ts";
+import type { ServiceCause } from "./causes.ts";
 import type { CutSet } from "./cut-sets.ts";
 import type { Importance } from "./importance.ts";
 import type { RunManifest } from "./manifest.ts";
@@ -33,6 +35,8 @@ export interface Estimates {
   readonly sets: readonly SetResult[];
   /** The root causes of downtime, sorted by cost and then by downtime, highest first. */
   readonly risks: readonly Risk[];
+  /** The root causes of each service. Runs of formats before 13 have none. */
+  readonly causes: readonly ServiceCause[];
   /** Platform activity, such as restarts and migrations per year. */
   readonly platform: Partial<ValuesOf<typeof PLATFORM_METRICS>>;
   /** The violations of each placement rule. */

@@ -20,8 +20,20 @@ export function isWithinRange(
   return countedAt(range.upper) < limit && limit < countedAt(range.lower);
 }
 
+/**
+ * The factor between downtime and error budget up to which a case is close. The plausible range is so wide
+ * that it includes budgets thirty times the downtime, and a caution on every verdict would be ignored.
+ */
+const CLOSE_RATIO = 5;
+
+/** Returns whether an SLO is within the plausible range, and near the estimate. */
+export function isClose(service: ServiceEstimates, slo: Threshold): boolean {
+  const used = (1 - (slo.reached?.estimate ?? 1)) / slo.limit;
+  return isWithinRange(service, slo) && used >= 1 / CLOSE_RATIO && used <= CLOSE_RATIO;
+}
+
 export function isReversible(service: ServiceEstimates, slo: Threshold): boolean {
-  return slo.verdict !== "undecided" && isWithinRange(service, slo);
+  return slo.verdict !== "undecided" && isClose(service, slo);
 }
 
 /** Returns whether assumed values could reverse the combined verdict on a service's SLOs. */

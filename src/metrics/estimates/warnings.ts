@@ -23,7 +23,7 @@ import { setsOf } from "./sets.ts";
 const REPLICATIONS_WITH_OUTAGES_MIN = 10;
 /**
  * If fewer replications than this account for half of all downtime, the run warns that a few long outages
- * dominate the estimate.
+ * dominate the estimate. In a short run, a third of the replications is enough.
  */
 const HALF_OF_DOWNTIME_IN = 10;
 /**
@@ -100,7 +100,7 @@ function findingOf(accumulator: ServiceAccumulator, service: string): SampleFind
     return { code: "few-outages", parts, figures: { replications, with_outages: withOutages } };
   if (hasBranches) return forcedFailureFinding(accumulator, service);
   const half = replicationsHolding(downtimeShares.values(), 0.5);
-  if (half >= HALF_OF_DOWNTIME_IN) return undefined;
+  if (half >= Math.min(HALF_OF_DOWNTIME_IN, replications / 3)) return undefined;
   return { code: "long-outages-dominate", parts, figures: { replications, with_half_of_downtime: half } };
 }
 

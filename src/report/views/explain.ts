@@ -3,14 +3,14 @@
  * numbered notes.
  */
 import { rangeText } from "../../catalog/sourced-default.ts";
-import type { ExplainedValue } from "../../scenario/index.ts";
+import type { MarkedValue } from "../../scenario/load/fixed-values.ts";
 import { type Blocks, section, table, text } from "../document/document.ts";
 
 const LEGEND =
   "Each note gives the source of a default or the meaning of a value that you set. A note is printed once, below the first table that refers to it.";
 
-export function explainView(values: readonly ExplainedValue[]): Blocks {
-  const sections = new Map<string, ExplainedValue[]>();
+export function explainView(values: readonly MarkedValue[]): Blocks {
+  const sections = new Map<string, MarkedValue[]>();
   for (const row of values) {
     const rows = sections.get(row.section);
     if (rows === undefined) sections.set(row.section, [row]);
@@ -21,14 +21,10 @@ export function explainView(values: readonly ExplainedValue[]): Blocks {
 }
 
 /** Builds the table of values under `path`, and numbers its new footnotes in `noteNumbers`. */
-function valuesSection(
-  path: string,
-  rows: readonly ExplainedValue[],
-  noteNumbers: Map<string, string>,
-): Blocks {
+function valuesSection(path: string, rows: readonly MarkedValue[], noteNumbers: Map<string, string>): Blocks {
   const isInternal = /\.policies(\.\w+)?$/.test(path);
   const newNotes: string[] = [];
-  const noteNumberOf = (row: ExplainedValue): string | undefined => {
+  const noteNumberOf = (row: MarkedValue): string | undefined => {
     const note = noteOf(row, isInternal);
     if (note !== "" && !noteNumbers.has(note)) {
       noteNumbers.set(note, `[${noteNumbers.size + 1}]`);
@@ -48,9 +44,10 @@ function valuesSection(
         tone: origin === "assumption" ? "warn" : undefined,
       }),
     ],
+    ["path", ({ fixed }) => fixed && !isInternal && "fixed"],
     ["note", noteNumberOf],
   ]);
-  const heading = isInternal ? `${title} (internal parameters, not scenario keys)` : title;
+  const heading = isInternal ? `${title} (fixed internal parameters, not scenario keys)` : title;
   return section({ title: heading }, values, text(...newNotes));
 }
 
@@ -58,10 +55,18 @@ function valuesSection(
  * Returns a value's footnote: its source, or else its meaning. An internal parameter gets both, because the
  * user cannot look up its meaning in the docs.
  */
-function noteOf({ origin, source, range, meaning, standsFor }: ExplainedValue, isInternal: boolean): string {
+function noteOf(
+  { origin, source, range, meaning, standsFor, setWith }: MarkedValue,
+  isInternal: boolean,
+): string {
   const label = origin === "assumption" ? "Assumption" : "Source";
   const description = isInternal && source && meaning ? `${meaning}. ${label}: ${source}` : source || meaning;
-  return [description, range && rangeText(range), standsFor && `Resolves to ${standsFor}`]
+  return [
+    description,
+    range && rangeText(range),
+    standsFor && `Resolves to ${standsFor}`,
+    setWith && `Set it with ${setWith}`,
+  ]
     .filter(Boolean)
     .join(". ");
 }

@@ -17,6 +17,8 @@ export interface WarningOccurrence {
 
 /** Up to this many scenarios, warnings about different components are listed separately. */
 const SEPARATE_MAX = 3;
+/** The most components that are named for the other warnings of a group. */
+const PARTS_MAX = 3;
 
 /** Groups the warnings that have the same wording apart from their names, figures and locations. */
 export function similarWarnings(scenarios: readonly WarnedScenario[]): WarningOccurrence[][] {
@@ -31,7 +33,9 @@ export function similarWarnings(scenarios: readonly WarnedScenario[]): WarningOc
 }
 
 function wordingOf({ warning: { code, location }, pieces }: WarningOccurrence): string {
-  return JSON.stringify([code, location === undefined, pieces.filter((_, i) => i % 2 === 0)]);
+  // Each mistyped path needs its own correction.
+  const place = code === "mistyped-variant-path" ? location?.path : location === undefined;
+  return JSON.stringify([code, place, pieces.filter((_, i) => i % 2 === 0)]);
 }
 
 /**
@@ -73,7 +77,7 @@ export interface MergedWarning {
   readonly text: string;
 }
 
-/** Words a group of similar warnings as the first of them, followed by what differs in the others. */
+/** Words a group of similar warnings as the first of them, and names the scenarios that have the others. */
 export function mergedWarning(
   group: readonly WarningOccurrence[],
   all: readonly WarnedScenario[],
@@ -82,31 +86,34 @@ export function mergedWarning(
   const lines = new Set(group.map(({ warning }) => warningLine(warning)));
   if (lines.size === 1) return { scope, text: [...lines][0] };
   const hasOneFile = new Set(group.map(({ warning }) => warning.location?.file)).size === 1;
-  const rows = group.map((occurrence) => ({
-    ...occurrence,
-    pieces: [...locationPieces(occurrence, hasOneFile), ...occurrence.pieces],
-  }));
-  const [{ pieces: first }] = rows;
-  const varies = first.map((piece, i) => rows.some(({ pieces }) => pieces[i] !== piece));
-  const text = first.join("");
-  const [[, alike], ...others] = grouped(rows, ({ pieces }) => pieces.filter((_, i) => varies[i]).join(", "));
-  const values = others.map(([differing, found]) => `${scenarioList(found, all)} (${differing})`);
-  return {
-    scope: scenarioList(alike, all),
-    text: others.length === 0 ? text : `${text} The same holds in ${values.join("; ")}.`,
-  };
+  const text = locationText(group[0], hasOneFile) + group[0].warning.message;
+  const alike = group.filter((each) => locationText(each, hasOneFile) + each.warning.message === text);
+  const others = group.filter((occurrence) => !alike.includes(occurrence));
+  if (others.length === 0) return { scope, text };
+  const difference = differenceText(
+    group[0].warning,
+    others.map(({ warning }) => warning),
+  );
+  const isEverywhere = new Set(others.map(({ scenario }) => scenario)).size === all.length;
+  const where = isEverywhere ? "every scenario" : scenarioList(others, all);
+  return { scope: scenarioList(alike, all), text: `${text} The same holds in ${where}, ${difference}.` };
 }
 
-/** Returns the pieces of a warning's location, without the file name if the scenario's name implies it. */
-function locationPieces(
-  { scenario, warning: { location } }: WarningOccurrence,
-  hasOneFile: boolean,
-): string[] {
-  if (location === undefined) return [];
+function differenceText(first: Warning, others: readonly Warning[]): string {
+  if (others.every(({ message }) => message === first.message)) return "at another place";
+  const parts = [...new Set(others.flatMap((warning) => warning.parts))];
+  const hasSameParts =
+    parts.length === 0 || others.every((each) => String(each.parts) === String(first.parts));
+  return hasSameParts ? "with other figures" : `for ${nameList(parts, PARTS_MAX, " and ")}`;
+}
+
+/** Returns a warning's location, without the file name if the scenario's name implies it. */
+function locationText({ scenario, warning: { location } }: WarningOccurrence, hasOneFile: boolean): string {
+  if (location === undefined) return "";
   const { file, line, column, path } = location;
   const isImplied = [file, file.replace(/\.\w+$/, "")].includes(scenario.name);
   const place = isImplied && !hasOneFile ? "line " : `${file}:`;
-  return [`${place}${line}:${column}`, " ", path, ": "];
+  return `${place}${line}:${column} ${path}: `;
 }
 
 /** Names every scenario in which the warnings occur: as `all`, as `all but` a few, or as a list. */

@@ -27,7 +27,7 @@ import {
   formatShortWindow,
   formatWindow,
 } from "../../text/format/objective.ts";
-import { CHANCE_MIN, inBrackets, PERCENT, rough, roughChance, roughly } from "../../text/format/rough.ts";
+import { CHANCE_MIN, chanceOrBound, inBrackets, PERCENT, rough, roughly } from "../../text/format/rough.ts";
 import type { Cell, Line } from "../document/document.ts";
 
 export const VERDICTS = {
@@ -110,12 +110,8 @@ function percentCell(share: Interval): Cell {
 /** Formats the chance of a breach with its interval, or a bound if it is close to 0 or 1. */
 export function chanceCell(chance: Interval | undefined): Cell | undefined {
   if (chance === undefined) return undefined;
-  const { estimate, lower, upper } = chance;
-  const bound = (text: string): Cell => ({ estimate: text, interval: "" });
-  if (estimate >= CHANCE_MIN && estimate <= 0.99) return roughly(chance, PERCENT);
-  if (estimate > 0.99)
-    return bound(lower < 0.5 ? "all seen" : `> ${Math.min(99, Math.floor(100 * lower))} %`);
-  return bound(upper > 0.99 ? "none seen" : `< ${roughChance(Math.max(upper, CHANCE_MIN))}`);
+  const isOpen = chance.estimate >= CHANCE_MIN && chance.estimate <= 0.99;
+  return isOpen ? roughly(chance, PERCENT) : { estimate: chanceOrBound(chance), interval: "" };
 }
 
 /**

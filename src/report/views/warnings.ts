@@ -1,10 +1,12 @@
 /** The warnings of one or several runs, as every output lists them. */
 
 import type { Result } from "../../metrics/estimates/result.ts";
+import { isManagementPlaneName } from "../../scenario/schema/management.ts";
 import { engineNotice, type StoredProvenance } from "../../storage/provenance.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import type { Warning } from "../../warnings/warning.ts";
+import type { WarningCode } from "../../warnings/catalog.ts";
+import { type Warning, warningLine } from "../../warnings/warning.ts";
 import {
   type Blocks,
   type Line,
@@ -20,14 +22,24 @@ import { isImprecision, shortfallLines } from "./shortfall.ts";
 
 /**
  * Lists each warning once, except those about precision, which `shortfallLines` words. If the runs differ in
- * their warnings, each line names the runs that have it. With `isVaried`, the first of each kind come first.
+ * their warnings, each line names the runs that have it.
+ * - `merged`: warnings that differ only in names or figures share a line.
+ * - `varied`: the same, with the first of each kind first.
+ * - `separate`: only identical warnings share a line.
  */
-export function warningLines(runs: readonly Result[], isVaried = false): Line[] {
+export function warningLines(
+  runs: readonly Result[],
+  style: "merged" | "varied" | "separate" = "merged",
+): Line[] {
   const scenarios = runs.map(({ run: { scenario, diagnostics } }) => ({
     ...scenario,
     diagnostics: diagnostics.filter((warning) => !isImprecision(warning) && !isAboutImport(warning)),
   }));
-  const groups = similarWarnings(scenarios);
+  const groups = similarWarnings(scenarios).flatMap((similar) =>
+    style === "separate"
+      ? grouped(similar, ({ warning }) => warningLine(warning)).map(([, same]) => same)
+      : [similar],
+  );
   // A single point of failure that a rule would prevent is a kind of its own.
   const kinds = grouped(
     groups,
@@ -35,12 +47,34 @@ export function warningLines(runs: readonly Result[], isVaried = false): Line[] 
   );
   const ranks = new Map(kinds.flatMap(([, alike]) => alike.map((group, rank) => [group, rank] as const)));
   const order = (group: WarningOccurrence[]): number => 3 * ranks.get(group)! + urgencyOf(group[0].warning);
-  const lines = (isVaried ? groups.toSorted((a, b) => order(a) - order(b)) : groups).map((group) =>
+  const lines = (style === "varied" ? groups.toSorted((a, b) => order(a) - order(b)) : groups).map((group) =>
     mergedWarning(group, scenarios),
   );
   const areCommon = runs.length <= SIDE_BY_SIDE_MAX && lines.every(({ scope }) => scope === "all");
   const texts = lines.map(({ scope, text }) => (areCommon ? text : `In ${scope}: ${text}`));
   return [...new Set(texts)].map(warn);
+}
+
+export function isAssumedRecovery({ code }: Warning): boolean {
+  return code === "assumed-recovery";
+}
+
+/**
+ * Names the recoveries that the downtime of the `shown` services assumes, with one line for each kind. A
+ * management plane counts only if it has an SLO.
+ */
+export function assumedRecoveryLines(runs: readonly Result[], shown?: readonly string[]): Line[] {
+  const withSlo = new Set(runs.flatMap(({ run }) => run.objectives.map(({ service }) => service)));
+  const matters = (name: string): boolean =>
+    (shown?.includes(name) ?? true) && (withSlo.has(name) || !isManagementPlaneName(name));
+  return ["restore", "restart"].flatMap((kind) => {
+    const isKept = (warning: Warning): boolean =>
+      isAssumedRecovery(warning) && warning.figures.kind === kind && warning.parts.some(matters);
+    const [first, ...others] = warningLines(runs.map((result) => withWarnings(result, isKept)));
+    if (first === undefined) return [];
+    const more = others.length === 0 ? "" : ` (${others.length} more: --full)`.replace(/(?<=.) /g, "\u00a0");
+    return { text: first.text + more };
+  });
 }
 
 export function diagnosticsOf(runs: readonly Result[]): Warning[] {
@@ -51,14 +85,23 @@ export function isSinglePoint({ code }: Warning): boolean {
   return ["single-point-of-failure", "single-storage-array", "more-single-points"].includes(code);
 }
 
+const URGENT: readonly WarningCode[] = [
+  "unplaced-instances",
+  "start-cycle",
+  "never-repaired",
+  "no-services",
+  "mistyped-variant-path",
+  "unseen-failure",
+  "rebalancer-downtime",
+];
+
 /**
- * Returns 0 for a design that cannot work or an unseen failure, 1 for a single point of failure, and 2 for
+ * Returns 0 for a warning that puts the whole answer in doubt, 1 for a single point of failure, and 2 for
  * other warnings. An interruption precedes them all, because nothing else shows that a summary is partial.
  */
 function urgencyOf(warning: Warning): number {
   if (warning.code === "interrupted") return -1;
-  if (warning.code === "unseen-failure") return 0;
-  if (["unplaced-instances", "start-cycle", "never-repaired", "no-services"].includes(warning.code)) return 0;
+  if (URGENT.includes(warning.code)) return 0;
   return isSinglePoint(warning) ? 1 : 2;
 }
 
@@ -67,7 +110,7 @@ export function withWarnings(result: Result, isKept: (warning: Warning) => boole
 }
 
 export function singlePointsSection(result: Result, prefix: string): Section | undefined {
-  const lines = warningLines([withWarnings(result, isSinglePoint)], true);
+  const lines = warningLines([withWarnings(result, isSinglePoint)], "varied");
   const rest = lines.length > WARNINGS_ON_SCREEN + 1 ? lines.splice(WARNINGS_ON_SCREEN) : [];
   return section(
     { id: `${prefix}single-points`, title: "Single points of failure" },

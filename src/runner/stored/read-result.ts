@@ -19,7 +19,7 @@ import { verifiedPath } from "../../storage/folder/checksums.ts";
 import { readRows } from "../../storage/read-rows.ts";
 import { damaged } from "../../storage/results-error.ts";
 import type { Table } from "../../tables/table.ts";
-import { CUT_SETS, IMPORTANCE, METRICS, RISKS } from "../../tables/tables.ts";
+import { CAUSES, CUT_SETS, IMPORTANCE, METRICS, RISKS } from "../../tables/tables.ts";
 import { readStoredScenario, type StoredScenario } from "./stored-run.ts";
 
 /** A stored result, with the inputs from which it was computed. */
@@ -72,6 +72,7 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
       metrics: valuesBy(SET_METRICS, (metric) => metrics.find(name, metric)),
     })),
     risks: RISKS.file in run.tables ? await read(RISKS) : [],
+    causes: CAUSES.file in run.tables ? await read(CAUSES) : [],
     platform: valuesBy(PLATFORM_METRICS, ofScenario),
     rules: inputs.rules.map(({ name, must = false }) => ({
       name,

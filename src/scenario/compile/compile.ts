@@ -16,6 +16,7 @@ import { datastoreSoftwareOf } from "../schema/platform-software.ts";
 import type { Scenario } from "../schema/scenario.ts";
 import { checkExtremes } from "../uncertainty/extremes.ts";
 import { valueAtQuantile } from "../uncertainty/ranges.ts";
+import { assumedRecoveries } from "./assumed-recoveries.ts";
 import { compileAssumptions } from "./assumptions.ts";
 import { compileChanges } from "./changes.ts";
 import { addCommonCauses } from "./common-causes.ts";
@@ -54,7 +55,7 @@ export function compile(resolved: Resolved): Model {
   const { model: assembled, compilation } = runCompiler(resolved);
   FAILURE_MODES.set(resolved, [...compilation.processGroups.values()]);
   const assumptions = compileAssumptions(resolved, compilation, assembled);
-  const model = { ...withFewShapes(assembled), ...(assumptions && { assumptions }) };
+  const model = { ...finished(resolved, assembled), ...(assumptions && { assumptions }) };
   if (resolved.ranges.length === 0) return model;
   checkExtremes(resolved, runCompiler);
   const inputs = resolved.ranges
@@ -72,7 +73,12 @@ export function compile(resolved: Resolved): Model {
  * scenario was read.
  */
 export function compileFixed(resolved: Resolved): Model {
-  return withFewShapes(runCompiler(resolved).model);
+  return finished(resolved, runCompiler(resolved).model);
+}
+
+function finished(resolved: Resolved, assembled: Model): Model {
+  const recoveries = assumedRecoveries(resolved, assembled);
+  return withFewShapes({ ...assembled, ...(recoveries.length > 0 && { assumedRecoveries: recoveries }) });
 }
 
 /** Clones a model. That gives its objects few V8 hidden classes, so they are read up to five times faster. */

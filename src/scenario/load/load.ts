@@ -73,6 +73,8 @@ export interface Resolved {
   readonly variants: readonly string[];
   /** The name of the selected variant, or undefined for the baseline. */
   readonly variant: string | undefined;
+  /** The changes of the selected variant by dotted path, and the written data that they apply to. */
+  readonly variantChanges?: { readonly changes: Readonly<Record<string, unknown>>; readonly base: RawMap };
   /** The values that the caller overrode, keyed by dotted path. */
   readonly overrides: Readonly<Record<string, unknown>>;
   /**
@@ -203,6 +205,7 @@ export function readScenario(
     files,
     variants: [...variants.keys()],
     variant,
+    ...(variant !== undefined && { variantChanges: { changes, base } }),
     overrides,
     ...(legacy && { legacy }),
   };

@@ -40,6 +40,13 @@ export const STUN_TIME = {
   description: "Instance-seconds for which live migrations paused their guests; null in formats before 5.",
 } as const satisfies Column;
 
+export const REBALANCING_EVICTIONS = {
+  name: "rebalancing_evictions",
+  type: "float64",
+  nullable: true,
+  description: "Instances that a rebalancer evicted and restarted instead of migrating them live.",
+} as const satisfies Column;
+
 export const ACTIVITY = defineTable({
   name: "activity",
   file: "activity.arrow",
@@ -111,5 +118,6 @@ export const ACTIVITY = defineTable({
     },
     ...MAINTENANCE_DELAYS,
     STUN_TIME,
+    REBALANCING_EVICTIONS,
   ],
 });

@@ -121,13 +121,19 @@ function shareDecimals(share: number, supported: number): number {
 }
 
 /**
- * Formats a share of an observed total, such as the downtime from one cause. A share of 100 % is shown with
- * its lower bound.
+ * Formats a share of an observed total, such as the downtime from one cause. A share that rounds to 100.0 %
+ * is shown as 100 % with its lower bound, because its further nines would look like an availability.
  */
 export function formatShareOfTotal(share: Estimate): Formatted {
-  if (!(share.estimate >= 1)) return formatShare(share);
-  const decimals = decimalsFor(((share.upper - share.lower) / 2) * 100);
-  return { estimate: "100 %", interval: `at least ${percentBelow(share.lower, decimals, "nearest")} %` };
+  const { estimate, lower, upper } = share;
+  const decimals = Math.min(1, decimalsFor(((upper - lower) / 2) * 100));
+  if (estimate >= 0.9995) {
+    const least = Math.min(lower, 0.999);
+    return { estimate: "100 %", interval: `at least ${percentBelow(least, decimals, "nearest")} %` };
+  }
+  if (!(estimate > 0.99)) return formatShare(share);
+  const percent = (value: number): string => (value >= 0.9995 ? "100" : (100 * value).toFixed(1));
+  return { estimate: `${percent(estimate)} %`, interval: `${percent(lower)} … ${percent(upper)} %` };
 }
 
 /**

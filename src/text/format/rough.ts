@@ -44,8 +44,19 @@ export function rough(value: number, scale: Scale, digits = 2): string {
   return `${value < 0 ? "−" : ""}${text}${unit}`;
 }
 
-/** An upper bound that is over this many times the estimate does not round off the other two figures. */
-const LOPSIDED = 20;
+/** An interval is lopsided if one bound is over this many times as far from the estimate as the other. */
+const LOPSIDED = 5;
+/** An upper bound that is over this many times the estimate has its own unit. */
+const DISTANT = 20;
+
+/**
+ * Returns the margin that limits the digits of the estimate. It is half the width of the interval, or the
+ * distance to the near bound of a lopsided one, so that a distant bound does not round off a precise figure.
+ */
+function marginOf({ estimate, lower, upper }: Estimate): number {
+  const [near, far] = [estimate - lower, upper - estimate].sort((a, b) => a - b);
+  return near >= 0 && far > LOPSIDED * near ? near : (upper - lower) / 2;
+}
 
 /**
  * Formats an estimate as `4.1 h` and its confidence interval as `3.9 … 4.2`. The bounds get their own units
@@ -57,13 +68,13 @@ export function roughly({ estimate, lower, upper }: Estimate, scale: Scale, plus
   const sign = (value: number): string => (value > 0 ? plus : "");
   if (!(halfWidth > 0 && Number.isFinite(halfWidth)))
     return { estimate: sign(estimate) + rough(estimate, scale), interval: "" };
-  if (lower > 0 && lower < estimate && upper > LOPSIDED * estimate) {
-    const near = (value: number): string => plus + formatSupportedDigits(value, estimate - lower, scale, 2);
-    return { estimate: near(estimate), interval: `${near(lower)} … ${plus}${rough(upper, scale)}` };
-  }
-  const common = commonScale({ estimate, lower, upper }, scale);
-  const text = (value: number, maxDigits: number, shown = common ?? scale): string =>
-    sign(value) + formatSupportedDigits(value, halfWidth, shown, maxDigits);
+  const margin = marginOf({ estimate, lower, upper });
+  const isDistant = lower > 0 && margin < halfWidth && upper > DISTANT * estimate;
+  const common = isDistant ? undefined : commonScale({ estimate, lower, upper }, scale);
+  const text = (value: number, maxDigits: number, shown = common ?? scale): string => {
+    const error = Math.abs(value - estimate) > halfWidth && !isDistant ? halfWidth : margin;
+    return sign(value) + formatSupportedDigits(value, error, shown, maxDigits);
+  };
   const maxDigits = text(lower, 2) === text(upper, 2) ? 3 : 2;
   const [middle, low, high] = [estimate, lower, upper].map((value) => text(value, maxDigits));
   const bounds = common
@@ -88,9 +99,9 @@ function commonScale({ estimate, lower, upper }: Estimate, scale: Scale): Scale 
  * Formats an estimate without printing its interval. The estimate normally has two significant digits, or
  * only one if the interval is wide. For example, 4.73 ± 0.2 gives "4.7", and 4.73 ± 4 gives "5".
  */
-export function roughEstimate({ estimate, lower, upper }: Estimate, scale: Scale): string {
-  const halfWidth = (upper - lower) / 2;
-  return halfWidth > 0 ? formatSupportedDigits(estimate, halfWidth, scale, 2) : rough(estimate, scale);
+export function roughEstimate(value: Estimate, scale: Scale): string {
+  const margin = marginOf(value);
+  return margin > 0 ? formatSupportedDigits(value.estimate, margin, scale, 2) : rough(value.estimate, scale);
 }
 
 /**
@@ -136,6 +147,13 @@ export function roughChance(chance: number, width = 0): string {
   if (chance > 0.99) return "> 99 %";
   const isVague = chance < 0.01 || width / 2 >= 3 * 10 ** Math.floor(Math.log10(chance));
   return `${Math.min(99, Number((100 * chance).toPrecision(isVague ? 1 : 2)))} %`;
+}
+
+/** Formats a probability without its interval. One that is close to 0 or 1 is shown as its bound. */
+export function chanceOrBound({ estimate, lower, upper }: Estimate): string {
+  if (estimate > 0.99) return lower < 0.5 ? "all seen" : `> ${Math.min(99, Math.floor(100 * lower))} %`;
+  if (estimate >= CHANCE_MIN) return roughChance(estimate, upper - lower);
+  return upper > 0.99 ? "none seen" : `< ${roughChance(Math.max(upper, CHANCE_MIN))}`;
 }
 
 /** Joins an estimate and its interval into one string: `4.1 h (3.9 … 4.2)`. */

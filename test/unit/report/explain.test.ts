@@ -31,7 +31,7 @@ domains.b
 
   [2] location. Resolves to rack-1
 
-clusters.c.policies.recovery (internal parameters, not scenario keys)
+clusters.c.policies.recovery (fixed internal parameters, not scenario keys)
   parameter  value  origin      note
   fencing    10m    assumption  [3]
 

@@ -30,7 +30,7 @@ describe("the summary", () => {
   test("gives the margin, the share of sites and the value to measure, and warns if the range crosses the SLO", async () => {
     const line = plausibleRangeLine(await resultOf(site("99.97%")));
     expect(line?.text).toMatch(
-      /^api uses \d+ % of its error budget, and misses its SLO if .* rise [\d.]+-fold\. About [6-8] in 10 .*"feed outage mtbf", or calibrate\.$/,
+      /^api uses \d+ % of its error budget, and misses its SLO if .* rise [\d.]+-fold\. About [6-8] in 10 .*the rate of outages of feed, or calibrate\.$/,
     );
     expect(line?.tone).toBe("warn");
   });
@@ -66,7 +66,7 @@ test("a stored run has the same figures, and its table shows each default with i
   const stored = await readResult(inFolder("run"), manifest.run);
   expect(plausibleRangeLine(stored.result)).toEqual(plausibleRangeLine(result));
   const table = JSON.stringify(plausibleRangeSection(stored.result, 1, "", stored.inputs.values));
-  expect(table).toMatch(/"feed outage mtbf".*"5y".*"5".*"100 %"/);
+  expect(table).toMatch(/"rate of outages of feed".*"5y".*"5".*"100 %"/);
 });
 
 provedTest(

@@ -16,6 +16,10 @@ const LOSS = { lost: 2, members: 4, member_kind: "instance", needed: 3 };
 /** An example of each warning. The mapped type makes the compiler require one for every code. */
 const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = {
   interrupted: { parts: [], figures: { finished: 3, asked: 2000 } },
+  "mistyped-variant-path": {
+    parts: [],
+    figures: { effect: "adds", scenario: "site", entry: "hall", parent: "domains", existing: "room" },
+  },
   "control-plane-hosts": { parts: ["c/a", "b"], figures: { platform: "kubevirt" } },
   "unplaced-instances": { parts: ["web"], figures: { unplaced: 1, instances: 4 } },
   "memory-overcommitted": { parts: ["prod"], figures: MEMORY },
@@ -107,6 +111,17 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "mirror-without-witness": { parts: ["array-1", "prod/mirrored", "array-2"], figures: CERTAIN },
   "drains-blocked": { parts: [], figures: { blocked_share: 0.25, abandoned_share: 1, blocked_s: 1200 } },
   "rollouts-wait": { parts: [], figures: { waiting_s: 7200, horizon_s: 86_400 } },
+  "rebalancer-downtime": { parts: ["api"], figures: { share: 0.99, cluster: "prod" } },
+  "assumed-recovery": {
+    parts: ["api"],
+    figures: {
+      kind: "restore",
+      subject: "etcd",
+      wait_min_s: 3600,
+      wait_max_s: 14400,
+      setting: "services.api.rebuild: never",
+    },
+  },
   "depends-on-default": { parts: ["array"], figures: { cause: "array outage", rate: "every 10y" } },
   "import-gap": { parts: ["web"], figures: { gap: "missing-dns", text: "The files lack DNS.", objects: "" } },
   "assumed-downtime": { parts: ["web"], figures: { share_min: 0.4, share_max: 0.5 } },

@@ -191,8 +191,10 @@ export class Rebalancing implements Mechanism {
       events.incidentOpened(this.cause, parts.firstCluster + cluster);
       this.isIncidentOpen = true;
     }
-    if (isRestart) this.restart.evict(instance);
-    else this.migrations.request(instance, host, reason);
+    if (isRestart) {
+      this.context.events.rebalancerEvicting(instance);
+      this.restart.evict(instance);
+    } else this.migrations.request(instance, host, reason);
     this.movesLeft--;
   }
 }

@@ -21,6 +21,7 @@ import {
 import { UncertainPeriods } from "../../../statistics/uncertainty/uncertain-periods.ts";
 import { YEAR } from "../../../text/units.ts";
 import { branchEpisodes } from "../../accumulators/episodes.ts";
+import { DURATION_ROUNDING } from "../../accumulators/exceedances.ts";
 import type { OutageLog } from "../../accumulators/outage-log.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 import { covering, fromUnforced, unpooled } from "./pooling.ts";
@@ -174,8 +175,9 @@ type CombineOutage = (amount: number, duration: number) => number;
  * if `downtime` is given.
  */
 function limitOutages(longest: number, downtime: number | undefined): CombineOutage {
+  const limit = longest * (1 + DURATION_ROUNDING);
   return (amount, duration) =>
-    duration > longest ? Infinity : amount + (downtime === undefined ? 0 : duration);
+    duration > limit ? Infinity : amount + (downtime === undefined ? 0 : duration);
 }
 
 /**

@@ -1,4 +1,5 @@
 /** The HTML report of a batch, which compares its scenarios and links to their own reports. */
+
 import type { Result } from "../../../metrics/estimates/result.ts";
 import { pluralize } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
@@ -7,6 +8,7 @@ import { drawIntervals, type IntervalRow } from "../../charts/index.ts";
 import { type Document, type Figure, figure, section, table, text } from "../../document/document.ts";
 import type { BatchData } from "../../read/batch.ts";
 import type { ShellCommand } from "../../read/run-data.ts";
+import { marginsSection } from "../run/plausible-range.ts";
 import { commandBlocks, REPRODUCE_HEADING } from "../run/reproduce.ts";
 import { replicationsText } from "../run/sentences.ts";
 import { downtimeCell, withCi } from "../services.ts";
@@ -39,6 +41,7 @@ export function batchDocument(
     section({ id: "downtime", title: "Downtime" }, downtimeFigure(rows)),
     warningsSection(runs, "", "batch"),
     metricsSection(runs),
+    marginsSection(runs),
     allRows.length > rows.length &&
       section({ id: "services", title: "All services", fold: "screen" }, verdictsTable(allRows, links)),
     section(

@@ -2,6 +2,7 @@
 
 import { overallVerdict } from "../../../metrics/definitions/service/thresholds.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
+import { hasReversibleVerdict } from "../../../metrics/estimates/verdict-doubts.ts";
 import { formatRareChance } from "../../../text/format/chance.ts";
 import { pluralize } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
@@ -31,7 +32,7 @@ import {
   scriptDowntimeCell,
   withCi,
 } from "../services.ts";
-import { shortTarget, sloHeadline, VERDICTS, verdictCell } from "../verdict.ts";
+import { qualifiedVerdictCell, shortTarget, sloHeadline, VERDICTS, verdictCell } from "../verdict.ts";
 import { SIDE_BY_SIDE_MAX } from "../warnings.ts";
 
 /** One service of one scenario. */
@@ -168,11 +169,12 @@ export function verdictsTable(
 
 /** Returns the target of a service's only SLO, or else its verdicts in short. */
 function sloCell({ service }: BatchRow): Cell | undefined {
-  const cell = verdictCell(service);
+  const cell = qualifiedVerdictCell(service);
   if (cell === undefined) return undefined;
+  const doubt = hasReversibleVerdict(service) ? cell.interval : "";
   const [first, ...others] = service.thresholds;
   const target = shortTarget(first) ?? (first.measure === "years" ? "yearly" : "per window");
-  return { estimate: others.length > 0 ? cell.estimate : target, interval: "", tone: cell.tone };
+  return { estimate: others.length > 0 ? cell.estimate : target, interval: doubt, tone: cell.tone };
 }
 
 /** Formats the downtime per year. A run with scripted faults has no rates, so it shows its total instead. */

@@ -13,6 +13,7 @@ import {
 import { withAskedDigits } from "../floor.ts";
 import { importGapsSection } from "../import-gaps.ts";
 import { type OutputOptions, type PrintableRun, shownWarnings } from "../run/output.ts";
+import { marginsSection } from "../run/plausible-range.ts";
 import { replicationsText } from "../run/sentences.ts";
 import { diagnosticsOf } from "../warnings.ts";
 import { differencesSection } from "./differences.ts";
@@ -72,6 +73,7 @@ function flooredOutput(several: FinishedRuns, hints: readonly string[], options:
       comparisonSummary(compared, { ...summary, rows: Infinity }),
       importGapsSection(diagnosticsOf(runs)),
       !areScripts(runs) && [differencesSection(compared), sideBySideSection(runs)],
+      marginsSection(runs),
       runsSection(finished),
       text(...closing),
     ],
@@ -85,7 +87,12 @@ function batchBlocks({ finished, notRun, folder }: FinishedRuns, options: Output
     text(`${batchHeadline(runs)}.`, unfinishedLine(results, notRun)),
     batchSummary(runs, { rows: options.full ? Infinity : BATCH_ROWS, elsewhere: "listed by --full" }),
     text(...shownWarnings(runs, { folder, isBatch: true }, options)),
-    options.full && [importGapsSection(diagnosticsOf(runs)), metricsSection(runs), runsSection(finished)],
+    options.full && [
+      importGapsSection(diagnosticsOf(runs)),
+      metricsSection(runs),
+      marginsSection(runs),
+      runsSection(finished),
+    ],
   ];
 }
 

@@ -6,10 +6,11 @@ import { type Blocks, type Document, type Section, section } from "../../documen
 import type { ReportedRun, RunData, ShellCommand } from "../../read/run-data.ts";
 import { withAskedDigits } from "../floor.ts";
 import { runSections } from "../run/page.ts";
+import { marginsSection } from "../run/plausible-range.ts";
 import { commandBlocks, REPRODUCE_HEADING } from "../run/reproduce.ts";
 import { YEARS_HEADING, yearsFigure } from "../run/years.ts";
 import { sloHeadline } from "../verdict.ts";
-import { engineBanner, warningsSection } from "../warnings.ts";
+import { assumedRecoveryLines, engineBanner, warningsSection } from "../warnings.ts";
 import { differencesFigure, differencesSection } from "./differences.ts";
 import { headline } from "./headline.ts";
 import { comparedRecoverySection, hasRecoveryIn } from "./recovery.ts";
@@ -41,14 +42,23 @@ export function comparisonDocument(
         title: differences ? headline(compared) : "Downtime of each scenario",
       },
       hasRates && differencesFigure(compared.differences, fittingServices(runs, ROWS_MAX)),
-      comparisonSummary(compared, { rows: ROWS_MAX, elsewhere: "listed under Side by side" }),
+      comparisonSummary(compared, {
+        rows: ROWS_MAX,
+        elsewhere: "listed under Side by side",
+        warnings: assumedRecoveryLines(runs),
+      }),
     ),
     warningsSection(runs, "", differences === undefined ? "none" : "together"),
     comparedRecoverySection(
       data,
       serviceNames(runs).find((name) => hasRecoveryIn(runs, name)),
     ),
-    hasRates && [differencesSection(compared), sideBySideSection(runs), yearsSection(data)],
+    hasRates && [
+      differencesSection(compared),
+      sideBySideSection(runs),
+      marginsSection(runs),
+      yearsSection(data),
+    ],
     commands.length > 0 &&
       section({ id: "again", ...REPRODUCE_HEADING, summary: undefined }, commandBlocks(commands, data)),
     variants.map((variant, i) => variantSection(variant, `v${i + 1}-`, i === 0 ? undefined : data[0])),

@@ -9,7 +9,7 @@ import { type Blocks, type Cell, numeric, table, text } from "../../document/doc
 import { withCi } from "../services.ts";
 import { mapped } from "./change.ts";
 import { degradedLonger } from "./degraded.ts";
-import { type RebalancingRecommendation, recommendationsOf } from "./recommendation.ts";
+import { movesOf, type RebalancingRecommendation, recommendationsOf } from "./recommendation.ts";
 import { type Compared, pairsIn } from "./variant-pairs.ts";
 
 /** Shows contention against migrations if the variants differ in rebalancing. Scripts show totals. */
@@ -32,12 +32,21 @@ export function rebalancingBlocks(compared: Compared, isScript: boolean): Blocks
         (result) => total(result.platform.migrations_per_year, result, PLAIN),
       ],
       [
+        numeric(`evictions${perYear}`),
+        (result) =>
+          hasEvictions(runs) && total(result.platform.rebalancing_evictions_per_year, result, PLAIN),
+      ],
+      [
         numeric(`stun time${perYear}`),
         (result) => total(result.platform.stun_per_year, result, TIME)?.estimate ?? (hasStun && "none seen"),
       ],
     ]),
     text(...recommendationsOf(compared).map((advice) => recommendationText(advice, compared))),
   ];
+}
+
+function hasEvictions(runs: readonly Result[]): boolean {
+  return runs.some(({ platform }) => Number(platform.rebalancing_evictions_per_year?.estimate) > 0);
 }
 
 function amountCell(amount: Estimate | undefined, scale: Scale): Cell | undefined {
@@ -54,8 +63,9 @@ export function recommendationText(
   const costlier = adequate.filter((name) => name !== variant);
   const scope = among.length === runs.length ? "" : ` among ${joined(among)}`;
   const worse = `The workload ${advice.is_settled ? "fares" : "appears to fare"} worse with ${joined(inadequate)}.`;
-  const migrations = (name: string): number =>
-    runs.find(({ run }) => run.scenario.name === name)?.platform.migrations_per_year?.estimate ?? 0;
+  const migrations = (name: string): number => movesOf(runs.find(({ run }) => run.scenario.name === name)!);
+  const moves = hasEvictions(runs) ? "migrations and evictions" : "migrations";
+  const hasCheaper = inadequate.some((name) => migrations(name) < migrations(variant));
   const more = costlier.some((name) => migrations(name) > migrations(variant));
   const { horizon_s, warm_up_s, happened } = runs[0].run;
   const period = happened === undefined ? YEAR : horizon_s - warm_up_s;
@@ -68,10 +78,11 @@ export function recommendationText(
     `Recommended rebalancing${scope}: ${variant}.`,
     inadequate.length > 0 && worse,
     costlier.length > 0 &&
-      `${more ? "The additional migrations of" : "Choosing"} ${joined(costlier, more ? "and" : "or")} ${more ? "bring" : "brings"} no material gain.`,
+      `${more ? `The additional ${moves} of` : "Choosing"} ${joined(costlier, more ? "and" : "or")} ${more ? "bring" : "brings"} no material gain.`,
     most !== undefined &&
       `Service ${most.service} is degraded ${inBrackets(roughly(most.excess, TIME))} longer${happened ? "" : " per year"} than in ${most.other}.`,
-    !advice.is_settled && "More replications may show that fewer migrations suffice.",
+    !advice.is_settled &&
+      `More replications may ${hasCheaper ? `show that fewer ${moves} suffice` : "change this recommendation"}.`,
   ]
     .filter(Boolean)
     .join(" ");

@@ -102,14 +102,20 @@ function recommend(group: readonly Result[], measures: readonly HarmMeasure[]): 
   }
   // A setting that merely has too few replications to be ruled out must not win over one that is adequate.
   const proven = adequate.filter((run) => !doubtful.has(run));
-  const migrations = ({ platform }: Result): number => platform.migrations_per_year?.estimate ?? 0;
-  const chosen = leastBy(proven.length > 0 ? proven : adequate, migrations);
+  const chosen = leastBy(proven.length > 0 ? proven : adequate, movesOf);
   return {
     variant: nameOf(chosen),
     among: group.map(nameOf),
     adequate: (proven.length > 0 ? proven : adequate).map(nameOf),
-    is_settled: leastBy(adequate, migrations) === chosen && !doubtful.has(chosen),
+    is_settled: leastBy(adequate, movesOf) === chosen && !doubtful.has(chosen),
   };
+}
+
+/** Returns the live migrations and the rebalancer's evictions per year. */
+export function movesOf({ platform }: Result): number {
+  return (
+    (platform.migrations_per_year?.estimate ?? 0) + (platform.rebalancing_evictions_per_year?.estimate ?? 0)
+  );
 }
 
 /** Returns the first of `runs` with the lowest `value`. */

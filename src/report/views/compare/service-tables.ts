@@ -16,7 +16,7 @@ import {
 } from "../../document/document.ts";
 import { flooredTime, needsDigits } from "../floor.ts";
 import { briefDowntimeCell, downtimeCell, scriptDowntimeCell, withCi } from "../services.ts";
-import { verdictCell } from "../verdict.ts";
+import { qualifiedVerdictCell } from "../verdict.ts";
 import { againstBaseline, chanceOfBetter, changeCell, mapped } from "./change.ts";
 import { degradedCell, isDegraded } from "./degraded.ts";
 import { hasRecoveryIn, recoveryColumns, type VariantRow } from "./recovery.ts";
@@ -67,7 +67,7 @@ export function serviceTables(compared: Compared, names: readonly string[], isSc
         numeric(`total downtime${perYear}`),
         ({ service }) => shortTime(service, service.metrics.downtime_per_year, factor(service)),
       ],
-      ["SLO", ({ service }) => verdictCell(service)],
+      ["SLO", ({ service }) => qualifiedVerdictCell(service)],
     ],
   );
   const total = serviceTable(compared, "Each service in each variant", names.filter(isTotal), [
@@ -76,7 +76,7 @@ export function serviceTables(compared: Compared, names: readonly string[], isSc
       ({ service }) => (isScript ? scriptDowntimeCell(service) : downtimeCell(service)),
     ],
     ...change("downtime_per_year"),
-    ["SLO", ({ service }) => verdictCell(service)],
+    ["SLO", ({ service }) => qualifiedVerdictCell(service)],
   ]);
   const degraded = serviceTable(
     compared,

@@ -23,7 +23,7 @@ import { asksForDigits } from "../floor.ts";
 import { serviceMetrics } from "../metrics.ts";
 import { totalCell } from "../run/all-metrics.ts";
 import { availabilityFigure, withCi } from "../services.ts";
-import { verdictCell } from "../verdict.ts";
+import { qualifiedVerdictCell } from "../verdict.ts";
 import { serviceNames } from "./summary.ts";
 
 interface MetricLine {
@@ -99,7 +99,7 @@ function byRun(
 function serviceRows(service: ServiceResult | undefined): MetricLine[] {
   if (service === undefined) return [];
   return [
-    { label: "SLO", cell: verdictCell(service) },
+    { label: "SLO", cell: qualifiedVerdictCell(service) },
     ...serviceMetrics(service, "alone"),
     { label: "main root cause", cell: largestShare(service.shares.downtime_share) },
     { label: "longest recovery phase", cell: largestShare(service.shares.downtime_share_phase) },

@@ -1,15 +1,11 @@
 /** Breaks down the downtime of a run by root cause and by the recovery phase in which it was spent. */
+
 import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
-import { overallVerdict } from "../../../metrics/definitions/service/thresholds.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
-import type { Risk } from "../../../metrics/estimates/risks.ts";
-import { isManagementPlaneName } from "../../../scenario/schema/management.ts";
 import { scaleInterval } from "../../../statistics/interval.ts";
 import { causeName } from "../../../text/format/cause-name.ts";
 import { formatShareOfTotal, pluralize } from "../../../text/format/format.ts";
-import { nameList } from "../../../text/format/name-list.ts";
-import { money, PERCENT, rough, roughEstimate, type Scale, TIME } from "../../../text/format/rough.ts";
-import { YEAR } from "../../../text/units.ts";
+import { PERCENT, roughEstimate } from "../../../text/format/rough.ts";
 import { drawShares } from "../../charts/index.ts";
 import {
   type Blocks,
@@ -20,13 +16,12 @@ import {
   quiet,
   type Section,
   section,
-  type TableBlock,
-  table,
   text,
 } from "../../document/document.ts";
 import { asksForDigits, briefTime, needsDigits } from "../floor.ts";
 import { leadingServices, withCi } from "../services.ts";
 import { MINOR_SHARE, withMinorFolded } from "./minor-causes.ts";
+import { rootCausesTable } from "./root-causes.ts";
 
 /** The most services and bars per service in the chart, and the smallest share that gets a bar. */
 const CHART = { services: 3, bars: 4, leastShare: MINOR_SHARE };
@@ -46,7 +41,7 @@ export function downtimeSection(result: Result, most: number, prefix = ""): Sect
     sharesFigure(result, services, { ...byCause, isFolded: most < Infinity }),
     section(
       { title: "Frequency and duration of each root cause", fold: "screen" },
-      most < Infinity && majorRisks(result),
+      most < Infinity && majorRisks(result, services),
     ),
     section(
       { title: "Downtime by recovery phase", fold: "screen" },
@@ -57,14 +52,16 @@ export function downtimeSection(result: Result, most: number, prefix = ""): Sect
 }
 
 /** Lists the root causes that are not minor for some service, and counts the others. */
-function majorRisks(result: Result): Blocks {
-  const shares = result.services.flatMap(({ shares }) => shares.downtime_share);
+function majorRisks(result: Result, services: readonly ServiceResult[]): Blocks {
+  const shares = services.flatMap(({ shares }) => shares.downtime_share);
   const major = new Set(shares.filter(({ value }) => value.estimate >= MINOR_SHARE).map(({ of }) => of));
   const risks = result.risks.filter(({ cause }) => major.has(cause));
   const rest = result.risks.length - risks.length;
   return [
-    risksTable({ ...result, risks }, RISKS_IN_REPORT),
-    text(rest > 0 && quiet(`risks.arrow has ${pluralize(rest, "more cause")}, below 1 % for every service.`)),
+    rootCausesTable({ ...result, risks }, services, RISKS_IN_REPORT),
+    text(
+      rest > 0 && quiet(`risks.arrow has ${pluralize(rest, "more cause")}, below 1 % for these services.`),
+    ),
   ];
 }
 
@@ -114,57 +111,4 @@ function sharesFigure({ run }: Result, services: readonly ServiceResult[], break
       [numeric("downtime per year"), ({ downtime }) => downtime],
     ]),
   );
-}
-
-/**
- * Lists at most `most` root causes, ordered by cost, or by downtime if downtime has no price. The first to be
- * omitted are those that affect only a management plane without an SLO or a price.
- */
-export function risksTable({ risks, run, services: all }: Result, most: number): TableBlock | undefined {
-  const planes = all.flatMap(({ name, thresholds }) =>
-    isManagementPlaneName(name) && overallVerdict(thresholds) === undefined ? [name] : [],
-  );
-  const isMinor = ({ services, cost_per_year: cost }: Risk): number =>
-    Number(!(cost > 0) && services.split("|").every((service) => planes.includes(service)));
-  const kept = new Set(risks.toSorted((a, b) => isMinor(a) - isMinor(b)).slice(0, most));
-  const shown = risks.filter((risk) => kept.has(risk));
-  const isPriced = shown.every(({ cost_per_year: cost }) => cost > 0);
-  return table("Root causes, the most costly first", shown, [
-    [shown.length < risks.length ? "top root causes" : "root cause", ({ cause }) => causeName(cause)],
-    ["takes down", ({ services }) => affected(services.split("|"))],
-    [numeric("once every"), recurrence],
-    [numeric("mean duration"), ({ duration_s }) => rough(duration_s, TIME)],
-    [
-      { ...numeric("downtime/year"), isOptional: isPriced },
-      ({ downtime_s_per_year: estimate, downtime_lower: lower, downtime_upper: upper }) =>
-        briefTime({ estimate, lower, upper }, all.some(needsDigits)),
-    ],
-    [
-      numeric("downtime cost/year"),
-      ({ cost_per_year: estimate, cost_lower: lower, cost_upper: upper }) =>
-        estimate > 0 && roughEstimate({ estimate, lower, upper }, money(run.cost?.currency ?? "")),
-    ],
-  ]);
-}
-
-const IN_YEARS: Scale = (seconds) => [seconds / YEAR, " y"];
-
-/** Formats the mean time between the outages that a root cause produces. */
-function recurrence({ per_year: rate, per_year_lower: lower, per_year_upper: upper }: Risk): string {
-  if (rate < 1e-6) return "> 1,000,000 y";
-  const mean = YEAR / rate;
-  const halfWidth = mean * Math.max(0.1, (upper - lower) / 2 / rate);
-  return roughEstimate(
-    { estimate: mean, lower: mean - halfWidth, upper: mean + halfWidth },
-    rate > 1.05 ? TIME : IN_YEARS,
-  );
-}
-
-/** A list of services that is longer than this many characters is cut to its first name. */
-const NAMES_LENGTH_MAX = 32;
-
-function affected(services: readonly string[]): string {
-  const names = nameList(services, Infinity);
-  const isShort = names.length <= NAMES_LENGTH_MAX || services.length === 1;
-  return isShort ? names : `${services[0]} + ${services.length - 1} more`;
 }

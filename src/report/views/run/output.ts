@@ -10,7 +10,14 @@ import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import { nothingFinished } from "../nothing-finished.ts";
 import { leadingServices } from "../services.ts";
 import { type ResumeTarget, shortfallLines, shortfallOf, stoppedAtLimit } from "../shortfall.ts";
-import { diagnosticsOf, firstWarnings, warningLines } from "../warnings.ts";
+import {
+  assumedRecoveryLines,
+  diagnosticsOf,
+  firstWarnings,
+  isAssumedRecovery,
+  warningLines,
+  withWarnings,
+} from "../warnings.ts";
 import { activitySection, costSection, rulesSection, servicesSection } from "./all-metrics.ts";
 import { downtimeSection } from "./downtime.ts";
 import { importanceSection } from "./importance.ts";
@@ -90,9 +97,10 @@ export function shownWarnings(
   const following = [...shortfall, runs.length === 1 ? plausibleRangeLine(runs[0]) : undefined].filter(
     (line) => line?.tone === "warn",
   );
-  const shown =
-    full || markdown ? warningLines(runs) : firstWarnings(warningLines(runs, true), following.length);
-  return [...gaps, ...shown, ...shortfall];
+  if (full || markdown) return [...gaps, ...warningLines(runs, full ? "separate" : "merged"), ...shortfall];
+  const others = runs.map((result) => withWarnings(result, (warning) => !isAssumedRecovery(warning)));
+  const shown = firstWarnings(warningLines(others, "varied"), following.length);
+  return [...gaps, ...assumedRecoveryLines(runs, reported), ...shown, ...shortfall];
 }
 
 /**

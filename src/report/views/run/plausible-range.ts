@@ -1,18 +1,26 @@
 /** How much of a run's downtime rests on assumed values, what range follows, and what to measure first. */
 import type { Threshold } from "../../../metrics/definitions/service/thresholds.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
-import { isWithinRange } from "../../../metrics/estimates/verdict-doubts.ts";
+import { isClose, isWithinRange } from "../../../metrics/estimates/verdict-doubts.ts";
 import type { ExplainedValue } from "../../../scenario/index.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval, DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
 import { formatExactPercent, formatWholePercent } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { YEAR } from "../../../text/units.ts";
-import { groupedTable, type Line, numeric, type Section, section, text } from "../../document/document.ts";
+import {
+  groupedTable,
+  type Line,
+  list,
+  numeric,
+  type Section,
+  section,
+  text,
+} from "../../document/document.ts";
 import { flooredRange, needsDigits } from "../floor.ts";
 import { leadingServices } from "../services.ts";
 import { budgetCell } from "../verdict.ts";
-import { parameterName } from "./parameter-name.ts";
+import { assumedValueText } from "./assumed-value-text.ts";
 
 /** The smallest share of a service's downtime that is worth a mention. */
 const SHARE_MIN = 0.005;
@@ -21,13 +29,14 @@ const NAMED_MAX = 2;
 
 /**
  * Returns the summary's paragraph on assumed values, or undefined if no downtime rests on them. It describes
- * the first service whose range crosses its SLO, or else the first that depends on such values.
+ * the first service whose range crosses its SLO, or else the first that depends on such values. Unless
+ * `isFull`, only a close case counts as crossing.
  */
-export function plausibleRangeLine(result: Result): Line | undefined {
+export function plausibleRangeLine(result: Result, isFull = false): Exclude<Line, string> | undefined {
   const services = dependentServices(result).filter(
     (each) => needsDigits(each) || countedRangeOf(each).downtime.upper >= DOWNTIME_FLOOR,
   );
-  const crossing = services.filter(crossedSlo);
+  const crossing = services.filter(isFull ? crossedSlo : closeSlo);
   const [service = services[0], ...others] = crossing;
   if (service === undefined) return undefined;
   const { name, each } = service;
@@ -44,11 +53,23 @@ export function plausibleRangeLine(result: Result): Line | undefined {
     `They allow ${downtime}${used === undefined && !isFloored ? ` (${availability})` : ""}${sloClause(service)}.`,
   ];
   const sentences = [
-    ...(marginSentences(service, used) ?? range),
-    `Measure "${parameterName(each.assumed_share[0].of)}"${result.run.unknowns ? " first" : ", or calibrate"}.`,
+    ...((crossing.length > 0 && marginSentences(service, used)) || range),
+    `Measure ${assumedValueText(each.assumed_share[0].of)}${result.run.unknowns ? " first" : ", or calibrate"}.`,
     ...(others.length === 0 ? [] : [`Assumed values also decide for ${namesOf(others)}.`]),
   ];
-  return { text: sentences.join(" "), ...(crossing.length > 0 && { tone: "warn" }) };
+  return { text: sentences.join(" "), ...(crossing.some(closeSlo) && { tone: "warn" }) };
+}
+
+/** States the margin of each run that has an SLO within the range of its assumed values. */
+export function marginsSection(runs: readonly Result[]): Section | undefined {
+  const lines = runs
+    .filter((result) => dependentServices(result).some(crossedSlo))
+    .flatMap((result) => {
+      const line = plausibleRangeLine(result, true);
+      return line === undefined ? [] : [`${result.run.scenario.name}: ${line.text}`];
+    });
+  if (lines.length === 0) return undefined;
+  return section({ id: "margins", title: "SLO margins against assumed values", fold: "screen" }, list(lines));
 }
 
 /**
@@ -59,7 +80,7 @@ export function onlyBudgetUsed(result: Result): string | undefined {
   const [service, ...others] = result.services.filter(({ thresholds }) => thresholds.length > 0);
   if (others.length > 0 || service?.thresholds.length !== 1 || !dependentServices(result).includes(service))
     return undefined;
-  const slo = crossedSlo(service);
+  const slo = closeSlo(service);
   return slo?.verdict === "met" && slo.budget === undefined ? budgetCell(service)?.estimate : undefined;
 }
 
@@ -91,7 +112,7 @@ export function plausibleRangeSection(
       },
       ...each.assumed_share
         .map(({ of, value }, i) => ({
-          label: parameterName(of),
+          label: assumedValueText(of).replace(/^the /, ""),
           share: value,
           range: each.downtime_per_year_swing[i].value,
           input: inputs.get(of),
@@ -153,7 +174,11 @@ function countedRangeOf(service: ServiceResult): {
 }
 
 function crossedSlo(service: ServiceResult): Threshold | undefined {
-  return service.thresholds.find((slo) => isWithinRange(service, slo));
+  return closeSlo(service) ?? service.thresholds.find((slo) => isWithinRange(service, slo));
+}
+
+function closeSlo(service: ServiceResult): Threshold | undefined {
+  return service.thresholds.find((slo) => isClose(service, slo));
 }
 
 /**
@@ -187,7 +212,7 @@ function marginOf(
 }
 
 function sloClause(service: ServiceResult): string {
-  const slo = crossedSlo(service);
+  const slo = closeSlo(service);
   if (slo === undefined) return "";
   return slo.verdict === "missed" ? ", so it may meet its SLO" : ", so it may miss its SLO";
 }

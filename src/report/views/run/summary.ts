@@ -3,8 +3,8 @@
 import { hasRecoveryFigures, type Result, type ServiceResult } from "../../../metrics/estimates/result.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { formatDayMinute } from "../../../text/format/day-time.ts";
-import { type Estimate, formatAvailability, formatDuration } from "../../../text/format/format.ts";
-import { CHANCE_MIN, PLAIN, rough, roughChance } from "../../../text/format/rough.ts";
+import { formatAvailability, formatDuration } from "../../../text/format/format.ts";
+import { chanceOrBound, PLAIN, rough } from "../../../text/format/rough.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
@@ -48,11 +48,12 @@ import {
   sloHeadline,
   verdictCell,
 } from "../verdict.ts";
+import { assumedRecoveryLines } from "../warnings.ts";
 import { budgetCausesLine, budgetCausesTable, budgetRows, budgetTable } from "./budgets.ts";
 import { degradedCauseLines } from "./degraded.ts";
-import { risksTable } from "./downtime.ts";
 import { onlyBudgetUsed } from "./plausible-range.ts";
 import { recoveryTable, scriptRecoveryTable } from "./recovery.ts";
+import { rootCausesTable } from "./root-causes.ts";
 import { coverageNote, measureFirstLines } from "./uncertainty.ts";
 import { approximateYearsLine } from "./years.ts";
 
@@ -103,7 +104,7 @@ export function runSummary(
     (budgets.length > 1 || limits.budgets === Infinity) &&
       budgetTable(budgets.slice(0, limits.budgets), result.run),
     limits.budgets === Infinity && budgetCausesTable(budgets, result.run),
-    risksTable(result, limits.risks),
+    rootCausesTable(result, services, limits.risks),
     text(
       onlyBudgetUsed(result) === undefined && metSloLine(services),
       ...openSloLines(services),
@@ -113,7 +114,7 @@ export function runSummary(
       uncertainCallsLine(result.run.diagnostics, services[0]?.name),
       ...notes,
       ...uncertainty,
-      ...measureFirstLines(result, services),
+      ...measureFirstLines(result, services, !isShort),
       ...closing,
     ),
   ];
@@ -141,6 +142,7 @@ export function answerSection(result: Result, prefix: string): Section | undefin
     ]),
     text(
       omittedCausesLine([result], services[0]?.name),
+      ...assumedRecoveryLines([result]),
       uncertainCallsLine(run.diagnostics, services[0]?.name),
       importGapsLine(run.diagnostics, "below"),
     ),
@@ -148,7 +150,7 @@ export function answerSection(result: Result, prefix: string): Section | undefin
       ...metWindowLines(services),
       ...openSloLines(services),
       ...degradedCauseLines(services),
-      ...measureFirstLines(result, services),
+      ...measureFirstLines(result, services, true),
       omitted,
       metricsOnlyLine(result),
       intervalNote([result], services),
@@ -192,20 +194,14 @@ function yearTable({ run }: Result, services: readonly ServiceResult[]): TableBl
     [numeric("degraded per year"), degradedCell],
     [
       numeric("outage >\u00a01 h", chance),
-      ({ metrics: { chance_of_outage_over_an_hour: long } }) => long && chanceText(long),
+      ({ metrics: { chance_of_outage_over_an_hour: long } }) => long && chanceOrBound(long),
     ],
     [
       numeric("SLO breach", chance),
       ({ observed, metrics: { chance_of_meeting_objective: met } }) =>
-        observed >= YEAR && met && chanceText(complementInterval(met)),
+        observed >= YEAR && met && chanceOrBound(complementInterval(met)),
     ],
   ]);
-}
-
-/** Formats a probability, or its upper bound if the event was never observed. */
-function chanceText({ estimate, lower, upper }: Estimate): string {
-  if (estimate > 0) return roughChance(estimate, upper - lower);
-  return upper > 0.99 ? "none seen" : `< ${roughChance(Math.max(upper, CHANCE_MIN))}`;
 }
 
 function scriptTables({ run }: Result, services: readonly ServiceResult[], limits: RunLimits): Blocks {

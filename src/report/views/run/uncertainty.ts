@@ -1,6 +1,7 @@
 /**
  * How much each uncertain parameter adds to the uncertainty of a run's downtime, and which to measure first.
  */
+
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { hasParameterUncertainty } from "../../../metrics/estimates/verdict-reason.ts";
 import type { ExplainedValue } from "../../../scenario/index.ts";
@@ -17,6 +18,7 @@ import {
 } from "../../document/document.ts";
 import { asksForDigits, needsDigits, yearlyTime } from "../floor.ts";
 import { intervalNote, leadingServices, withCi } from "../services.ts";
+import { assumedValueText } from "./assumed-value-text.ts";
 import { parameterName } from "./parameter-name.ts";
 import { plausibleRangeLine, plausibleRangeSection } from "./plausible-range.ts";
 
@@ -24,8 +26,9 @@ import { plausibleRangeLine, plausibleRangeSection } from "./plausible-range.ts"
 export function measureFirstLines(
   result: Result,
   services: readonly ServiceResult[],
+  isFull: boolean,
 ): (Line | string | undefined)[] {
-  return [...uncertainParameterLines(result, services), plausibleRangeLine(result)];
+  return [...uncertainParameterLines(result, services), plausibleRangeLine(result, isFull)];
 }
 
 /** Says what the confidence intervals cover, unless `measureFirstLines` does. */
@@ -41,7 +44,7 @@ function uncertainParameterLines({ run }: Result, services: readonly ServiceResu
     const median = run.unknowns?.find((unknown) => unknown.name === path)?.middle;
     const keepsDigits = asksForDigits(run) || needsDigits({ thresholds });
     const downtime = inBrackets(yearlyTime(each.downtime_per_year_given[0].value, keepsDigits));
-    return `Measuring "${parameterName(path)}" would narrow the CI most. If that parameter is ${median}, ${name} has ${downtime} of downtime per year.`;
+    return `Measuring ${assumedValueText(path)} would narrow the CI most. If that parameter is ${median}, ${name} has ${downtime} of downtime per year.`;
   });
 }
 

@@ -3,7 +3,7 @@
 import { formatRareChance } from "../../../text/format/chance.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
-import { CHANCE_MIN, PERCENT, rough, roughChance, roughly } from "../../../text/format/rough.ts";
+import { chanceOrBound, PERCENT, rough, roughly } from "../../../text/format/rough.ts";
 import {
   type Blocks,
   type Cell,
@@ -105,8 +105,5 @@ function percentCell(share: Estimate | undefined): Cell | undefined {
 }
 
 function chanceText(chance: Estimate | undefined): string | undefined {
-  if (chance === undefined) return undefined;
-  const { estimate, lower, upper } = chance;
-  if (estimate > 0) return roughChance(estimate, upper - lower);
-  return upper > 0.99 ? "none seen" : `< ${roughChance(Math.max(upper, CHANCE_MIN))}`;
+  return chance && chanceOrBound(chance);
 }

@@ -13,7 +13,7 @@ const parameters: Parameter[] = ["a", "b"].map((name) => ({
   values: [1, 2, 3].map((raw) => ({ text: `${raw}`, raw: [raw], quantity: quantityOf(raw) })),
 }));
 
-const MODEL = { services: [{}], warmUp: 0, horizon: YEAR };
+const MODEL = { services: [{}], causes: [], warmUp: 0, horizon: YEAR };
 
 /**
  * Returns a result for each point of a design. Yearly downtime in seconds is 1000 a + 100 b (5000 at the

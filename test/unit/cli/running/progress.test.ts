@@ -49,6 +49,18 @@ test("gives no remaining time before the first unit of work is done", () => {
   expect(out.text).not.toContain("left");
 });
 
+test.each(["pilot", "learn"] as const)("gives no remaining time in the phase %s", (phase) => {
+  const out = new Output(true, 110);
+  let time = 0;
+  const printer = new ProgressPrinter(out, () => time);
+  for (let done = 1; done <= 30; done++) {
+    time = done * 1000;
+    printer.update({ phase, done, of: 64, elapsed: done, overall: () => done / 100 });
+  }
+  expect(out.text).toContain("of 64");
+  expect(out.text).not.toContain("left");
+});
+
 test("prints a plain line after every tenth of the run when the output is not a terminal", () => {
   const out = new Output(false);
   report(out, 30);

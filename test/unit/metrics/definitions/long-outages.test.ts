@@ -36,6 +36,12 @@ test("counts each whole year in which an outage longer than an hour begins once,
   expect(chanceFrom(replications.slice(3), 0.5 * YEAR)).toBeUndefined();
 });
 
+test("does not count an outage of one hour that rounding has lengthened", () => {
+  const start = 0.3 * YEAR;
+  const chance = chanceFrom([[{ start, duration: HOUR + 4e-9, cause: 0 }], [outage(0.5, 1.001)]], YEAR);
+  expect(chance?.estimate).toBe(0.5);
+});
+
 provedTest("has an interval with the stated coverage for Poisson outages with exponential durations", () => {
   // There are two outages a year, and each exceeds an hour with probability exp(-1).
   const truth = 1 - Math.exp(-2 * Math.exp(-1));

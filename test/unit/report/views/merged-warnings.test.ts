@@ -43,11 +43,11 @@ test("prints a warning once although its figures and services differ, and keeps 
   const lines = linesOf(times(8, (i) => [few(i < 8 ? "shop" : "c++ (api)", i < 5 ? 3 : 7)]));
   expect(lines).toEqual([
     "In s1 to s4: shop: Fewer than ten replications had an outage (3 of 20), so the estimates are unreliable. " +
-      "Run more replications. The same holds in s5 to s7 (shop, 7); s8 (c++ (api), 7).",
+      "Run more replications. The same holds in s5 to s8, for shop and c++ (api).",
   ]);
 });
 
-test("omits file names that the scenarios imply, and keeps differing lines and other files", () => {
+test("omits file names that the scenarios imply, and names the scenarios whose lines or files differ", () => {
   expect(linesOf(times(7, (i) => [unused("lab", `s${i}.yaml`)]))).toEqual([
     `In all: line 3:5 domains: Nothing is in lab ${UNUSED}`,
   ]);
@@ -55,7 +55,7 @@ test("omits file names that the scenarios imply, and keeps differing lines and o
     times(7, (i) => [unused("lab", i === 7 ? "base.yaml" : `s${i}.yaml`, i === 6 ? 9 : 3)]),
   );
   expect(line).toContain("In s1 to s5: line 3:5 domains");
-  expect(line).toContain("The same holds in s6 (line 9:5); s7 (base.yaml:3:5).");
+  expect(line).toContain("The same holds in s6, s7, at another place.");
 });
 
 test("keeps a line for each component if one scenario has all of them, or if the scenarios are few", () => {
@@ -99,7 +99,7 @@ test("keeps an interruption on a screen that has room for only one warning", () 
     toWarning({ code: "interrupted", parts: [], figures: { finished: 117, asked: 600 } }),
   ];
   const runs = [{ run: { scenario: { name: "s1" }, diagnostics } }] as unknown as Result[];
-  expect(firstWarnings(warningLines(runs, true), 2).map(({ text }) => text)).toEqual([
+  expect(firstWarnings(warningLines(runs, "varied"), 2).map(({ text }) => text)).toEqual([
     expect.stringMatching(/^The run was interrupted after 117 of 600 replications\./),
   ]);
 });

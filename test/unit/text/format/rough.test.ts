@@ -1,5 +1,13 @@
 import { expect, test } from "vitest";
-import { inBrackets, roughChance, roughly, TIME } from "../../../../src/text/format/rough.ts";
+import { formatShareOfTotal } from "../../../../src/text/format/format.ts";
+import {
+  chanceOrBound,
+  inBrackets,
+  roughChance,
+  roughEstimate,
+  roughly,
+  TIME,
+} from "../../../../src/text/format/rough.ts";
 
 const HOUR = 3600;
 
@@ -15,6 +23,8 @@ test.each([
   [4.6, 0, 12.3, "5 h (0 … 12)"],
   [4.60001, 4.6, 4.60002, "4.60 h"],
   [4.6, 1, Infinity, "4.6 h"],
+  [14, 13, 70, "14 h (13 … 70)"],
+  [-14, -70, -13, "−14 h (−70 … −13)"],
 ])(
   "%d h between %d and %d is printed with the digits that the interval supports",
   (mean, low, high, text) => {
@@ -38,4 +48,16 @@ test("a distant upper bound has its own unit, and does not round off the estimat
     estimate: "21 s",
     interval: "19 s … 16 min",
   });
+});
+
+test("a distant bound does not round off an estimate that is printed alone", () => {
+  expect(roughEstimate({ estimate: 14 * HOUR, lower: 13 * HOUR, upper: 200 * HOUR }, TIME)).toBe("14 h");
+});
+
+test("a chance that was seen in all of 20 years prints as its lower bound", () => {
+  expect(chanceOrBound({ estimate: 1, lower: 0.025 ** (1 / 20), upper: 1 })).toBe("> 83 %");
+});
+
+test("a share of downtime that is nearly all of it prints as 100 %", () => {
+  expect(formatShareOfTotal({ estimate: 0.999993, lower: 0.99999, upper: 0.999995 }).estimate).toBe("100 %");
 });

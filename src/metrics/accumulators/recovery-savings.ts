@@ -1,0 +1,68 @@
+/**
+ * Accumulates a rough measure of the downtime that each assumed recovery saves. An outage in which responders
+ * restore a quorum or restart an instance would otherwise last until its root cause is repaired.
+ */
+import { timedSources } from "../../engine/rare-events/unforced-classes.ts";
+import { mean } from "../../kernel/distributions.ts";
+import type { AssumedRecovery } from "../../model/assumptions.ts";
+import type { Model } from "../../model/model.ts";
+import { Parts } from "../../model/parts.ts";
+import { partsUnder } from "../../model/terms.ts";
+import type { ColumnsOf } from "../../tables/table.ts";
+import type { OUTAGES } from "../../tables/tables.ts";
+
+/** An assumed recovery that one service depends on, with the weighted seconds that it has saved so far. */
+interface RecoverySaving {
+  readonly recovery: AssumedRecovery;
+  readonly parts: ReadonlySet<number>;
+  seconds: number;
+}
+
+export class RecoverySavings {
+  readonly #model: Model;
+  readonly #recoveries: readonly Omit<RecoverySaving, "seconds">[];
+  readonly #byService = new Map<number, RecoverySaving[]>();
+  /** The mean repair time of each root cause that is a failure of a host or a domain, in seconds. */
+  readonly #repairs = new Map<number, number>();
+
+  constructor(model: Model) {
+    this.#model = model;
+    const recoveries = model.assumedRecoveries ?? [];
+    this.#recoveries = recoveries.map((recovery) => ({ recovery, parts: new Set(recovery.parts) }));
+    for (const { owner, cause, repair } of timedSources(model)) {
+      if (owner !== "host" && owner !== "domain") continue;
+      const seconds = Math.min(mean(repair), model.horizon / 2);
+      this.#repairs.set(cause, Math.max(seconds, this.#repairs.get(cause) ?? 0));
+    }
+  }
+
+  /**
+   * Adds the outage in `row`. `chain` holds the components through which it reached its service. Without it,
+   * every recovery that the service depends on gets the credit.
+   */
+  addOutage(outages: ColumnsOf<typeof OUTAGES>, row: number, chain?: ArrayLike<number>): void {
+    const repair = this.#repairs.get(outages.cause[row]);
+    const hasRestore = outages.restore_s[row] > 0;
+    const hasRestart = outages.operator_s[row] > 0 && repair !== undefined;
+    if (!hasRestore && !hasRestart) return;
+    const involved = chain && Array.from(chain);
+    for (const saving of this.of(outages.service[row])) {
+      if (!(saving.recovery.kind === "restore" ? hasRestore : hasRestart)) continue;
+      if (involved?.every((part) => !saving.parts.has(part))) continue;
+      saving.seconds += outages.weight[row] * Math.max(repair ?? 0, outages.duration_s[row]);
+    }
+  }
+
+  /** Returns the assumed recoveries that the service with the index `service` depends on. */
+  of(service: number): readonly RecoverySaving[] {
+    const known = this.#byService.get(service);
+    if (known !== undefined || this.#recoveries.length === 0) return known ?? [];
+    const parts = new Parts(this.#model);
+    const needed = partsUnder(this.#model, { kind: "service", index: service }).map((part) => parts.of(part));
+    const savings = this.#recoveries
+      .filter((recovery) => needed.some((part) => recovery.parts.has(part)))
+      .map((recovery) => ({ ...recovery, seconds: 0 }));
+    this.#byService.set(service, savings);
+    return savings;
+  }
+}

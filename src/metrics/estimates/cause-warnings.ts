@@ -1,0 +1,70 @@
+/** Warns where a rebalancer or an assumed recovery decides much of a service's downtime. */
+import { hasObjective } from "../../model/services.ts";
+import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { YEAR } from "../../text/units.ts";
+import { toWarning, type Warning } from "../../warnings/warning.ts";
+import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
+
+/** The share of a service's downtime above which its rebalancer gets a warning. */
+const REBALANCER_SHARE_MIN = 0.5;
+/** An assumed recovery is named if the downtime could be higher by this share without it. */
+const SAVED_SHARE_MIN = 0.1;
+
+type AttributedRun = Pick<RunAccumulator, "model" | "attributed" | "savings" | "replications">;
+
+export function causeWarnings(run: AttributedRun): Warning[] {
+  return [...rebalancerWarnings(run), ...assumedRecoveryWarnings(run)];
+}
+
+function rebalancerWarnings(run: AttributedRun): Warning[] {
+  const { model, attributed } = run;
+  const rebalancing = model.causes.lastIndexOf("rebalancing");
+  const harmed = servicesByRank(run).flatMap((service) => {
+    const seconds = sum(attributed[service].byCause.of(rebalancing));
+    const share = seconds / sum(attributed[service].downtimes.values());
+    return share > REBALANCER_SHARE_MIN && isAboveFloor(run, seconds) ? { service, share } : [];
+  });
+  if (harmed.length === 0) return [];
+  const parts = harmed.map(({ service }) => model.services[service].name);
+  const figures = {
+    share: Math.min(...harmed.map(({ share }) => share)),
+    cluster: model.restartingClusters?.[0],
+  };
+  return [toWarning({ code: "rebalancer-downtime", parts, figures })];
+}
+
+function assumedRecoveryWarnings(run: AttributedRun): Warning[] {
+  const { model, attributed, savings } = run;
+  if (savings === undefined) return [];
+  const decisive = servicesByRank(run).flatMap((service) => {
+    const downtime = sum(attributed[service].downtimes.values());
+    if (downtime === 0) return [];
+    return savings
+      .of(service)
+      .filter(({ seconds }) => seconds > SAVED_SHARE_MIN * downtime && isAboveFloor(run, seconds))
+      .map(({ recovery }) => ({ recovery, name: model.services[service].name }));
+  });
+  return grouped(decisive, ({ recovery }) => recovery).map(([{ kind, subject, wait, turnedOffBy }, found]) =>
+    toWarning({
+      code: "assumed-recovery",
+      parts: found.map(({ name }) => name),
+      figures: { kind, subject, wait_min_s: wait?.[0], wait_max_s: wait?.[1], setting: turnedOffBy },
+    }),
+  );
+}
+
+/** Returns the indexes of the services, those with an SLO first. */
+function servicesByRank({ model: { services } }: AttributedRun): number[] {
+  const rank = (service: number): number => Number(!hasObjective(services[service]));
+  return [...services.keys()].sort((a, b) => rank(a) - rank(b));
+}
+
+/** Returns whether `seconds` in all replications together are a downtime that outputs show. */
+function isAboveFloor({ model, replications }: AttributedRun, seconds: number): boolean {
+  return (YEAR * seconds) / (replications * (model.horizon - model.warmUp)) >= DOWNTIME_FLOOR;
+}
+
+function sum(values: Float64Array): number {
+  return values.reduce((total, value) => total + value, 0);
+}

@@ -1,0 +1,151 @@
+/** The table of root causes. Each row describes what one cause does to one of the services on display. */
+
+import type { ServiceCause } from "../../../metrics/estimates/causes.ts";
+import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
+import type { Risk } from "../../../metrics/estimates/risks.ts";
+import { isManagementPlaneName } from "../../../scenario/schema/management.ts";
+import { DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
+import { causeName } from "../../../text/format/cause-name.ts";
+import { grouped } from "../../../text/format/grouped.ts";
+import { nameList } from "../../../text/format/name-list.ts";
+import { money, rough, roughEstimate, type Scale, TIME } from "../../../text/format/rough.ts";
+import { YEAR } from "../../../text/units.ts";
+import { type Blocks, type Cell, numeric, quiet, table, withNote } from "../../document/document.ts";
+import { flooredTime, needsDigits } from "../floor.ts";
+
+/** What a root cause does to the service that its row describes. */
+interface CauseRow {
+  readonly risk: Risk;
+  readonly service: ServiceResult;
+  /** The frequency, per year, and the mean duration of the outages that the row counts. */
+  readonly rate: number;
+  readonly duration: number;
+  /** The downtime of all outages from the cause, in seconds per year. */
+  readonly downtime: number;
+}
+
+/** Outages under a minute are shown apart if they have more than this share of a row's downtime. */
+const BRIEF_SHARE_MAX = 0.05;
+const BRIEF_NOTE = 'The time after "+" is in outages under 1 min, which the other columns omit.';
+
+/**
+ * Lists at most `most` root causes of the `shown` services. Causes with a cost come first, then those of a
+ * service with an SLO, and last those of a management plane without one.
+ */
+export function rootCausesTable(result: Result, shown: readonly ServiceResult[], most: number): Blocks {
+  const all = causeRows(result, shown).sort(
+    (a, b) =>
+      (b.risk.cost_per_year || 0) - (a.risk.cost_per_year || 0) ||
+      rankOf(a.service) - rankOf(b.service) ||
+      b.downtime - a.downtime,
+  );
+  const rows = all.slice(0, most);
+  const isPriced = rows.every(({ risk }) => risk.cost_per_year > 0);
+  const keepsDigits = result.services.some(needsDigits);
+  const causes = table("Root causes, the most costly first", rows, [
+    [
+      rows.length < result.risks.length ? "top root causes" : "root cause",
+      ({ risk }) => causeName(risk.cause),
+    ],
+    ["takes down", ({ service }) => service.name],
+    [numeric("once every"), ({ rate }) => recurrence(rate)],
+    [numeric("mean duration"), ({ duration }) => rough(duration, TIME)],
+    [{ ...numeric("downtime/year"), isOptional: isPriced }, (row) => downtimeCell(row, keepsDigits)],
+    [
+      numeric("downtime cost/year"),
+      ({ risk: { cost_per_year: estimate, cost_lower: lower, cost_upper: upper } }) =>
+        estimate > 0 && roughEstimate({ estimate, lower, upper }, money(result.run.cost?.currency ?? "")),
+    ],
+    [{ title: "also takes down", isOptional: true }, (row) => otherServices(row, shown)],
+  ]);
+  const isSplit = rows.some((row) => briefDowntime(row) > 0);
+  return withNote(causes, isSplit && quiet(BRIEF_NOTE));
+}
+
+/** Returns 0 for a service with an SLO, 2 for a management plane without one, and 1 for any other. */
+function rankOf({ name, thresholds }: ServiceResult): number {
+  if (thresholds.length > 0) return 0;
+  return isManagementPlaneName(name) ? 2 : 1;
+}
+
+function causeRows({ risks, causes, run }: Result, shown: readonly ServiceResult[]): CauseRow[] {
+  const services = new Map(shown.map((service) => [service.name, service]));
+  const entries = new Set(
+    run.dependencies?.flatMap(({ service, role }) => (role === "entry" ? service : [])),
+  );
+  const byCause = new Map(
+    grouped(
+      causes.filter(({ service }) => services.has(service)),
+      ({ cause }) => cause,
+    ),
+  );
+  // A service without an error budget counts as allowing a whole year of downtime.
+  const budgetUsed = ({ service, downtime_s_per_year: downtime }: ServiceCause): number =>
+    downtime / (services.get(service)!.metrics.error_budget?.estimate || YEAR);
+  const order = (a: ServiceCause, b: ServiceCause): number =>
+    rankOf(services.get(a.service)!) - rankOf(services.get(b.service)!) ||
+    Number(entries.has(b.service)) - Number(entries.has(a.service)) ||
+    budgetUsed(b) - budgetUsed(a);
+  return risks.flatMap((risk) => {
+    // A run of a format before 13 has the figures of a cause for only one service.
+    if (causes.length === 0)
+      return services.has(risk.service) ? storedRow(risk, services.get(risk.service)!) : [];
+    const [cause] = byCause.get(risk.cause)?.sort(order) ?? [];
+    return cause === undefined ? [] : { risk, service: services.get(cause.service)!, ...figuresOf(cause) };
+  });
+}
+
+function storedRow(risk: Risk, service: ServiceResult): CauseRow {
+  return {
+    risk,
+    service,
+    rate: risk.per_year,
+    duration: risk.duration_s,
+    downtime: risk.downtime_s_per_year,
+  };
+}
+
+/** Leaves out the outages under a minute, such as elections, unless they have most of the downtime. */
+function figuresOf(cause: ServiceCause): Pick<CauseRow, "rate" | "duration" | "downtime"> {
+  const { downtime_s_per_year: downtime, long_per_year: rate, long_duration_s: duration } = cause;
+  if (rate * duration >= downtime / 2) return { rate, duration, downtime };
+  return { rate: cause.per_year, duration: cause.duration_s, downtime };
+}
+
+/** Returns the downtime of the outages that a row does not count, or 0 if that is slight. */
+function briefDowntime({ rate, duration, downtime }: CauseRow): number {
+  const brief = downtime - rate * duration;
+  return brief > BRIEF_SHARE_MAX * downtime && downtime >= DOWNTIME_FLOOR ? brief : 0;
+}
+
+function downtimeCell(row: CauseRow, keepsDigits: boolean): Cell {
+  const { downtime } = row;
+  const brief = briefDowntime(row);
+  const estimate =
+    brief > 0 ? `${rough(downtime - brief, TIME)} + ${rough(brief, TIME)}` : rough(downtime, TIME);
+  return flooredTime(
+    { estimate: downtime, lower: downtime, upper: downtime },
+    { estimate, interval: "" },
+    keepsDigits,
+  );
+}
+
+const IN_YEARS: Scale = (seconds) => [seconds / YEAR, " y"];
+
+/** Formats the mean time between outages that occur at `rate` per year. */
+function recurrence(rate: number): string {
+  if (rate < 1e-6) return "> 1,000,000 y";
+  return rough(YEAR / rate, rate > 1.05 ? TIME : IN_YEARS);
+}
+
+/** A list of services that is longer than this many characters is cut to its first name. */
+const NAMES_LENGTH_MAX = 32;
+
+function otherServices({ risk, service }: CauseRow, shown: readonly ServiceResult[]): string | undefined {
+  const affected = new Set(risk.services.split("|"));
+  const others = shown.flatMap((other) => (other !== service && affected.has(other.name) ? other.name : []));
+  if (others.length === 0) return undefined;
+  const names = nameList(others, Infinity);
+  const isShort = names.length <= NAMES_LENGTH_MAX || others.length === 1;
+  return isShort ? names : `${others[0]} + ${others.length - 1} more`;
+}

@@ -1,0 +1,65 @@
+/** Finds the paths of `--set` and of variants that are valid, but probably misspelled. */
+import type { Resolved } from "../scenario/load/load.ts";
+import { asMap, parsePath, pathText, valueAt } from "../scenario/paths.ts";
+import { otherSpelling } from "../scenario/renamed-keys.ts";
+import { nameList } from "../text/format/name-list.ts";
+import { nearest } from "../text/nearest.ts";
+
+/** The keys whose children have names that the user chooses, so that any spelling is valid. */
+const NAMED = new Set(
+  "people domains clusters changes services variants hosts instances pools failures quorum labels cost".split(
+    " ",
+  ),
+);
+
+/** What a setting does to a scenario, if it creates a named entry or removes nothing. */
+export interface SettingEffect {
+  readonly effect: "adds" | "removes nothing" | "removes a default";
+  readonly scenario: string;
+  /** The name of the new entry, and the path of the map that gains it. */
+  readonly entry?: string;
+  readonly parent?: string;
+  /** The existing name that is nearest to the unknown one, or else all existing names in words. */
+  readonly near?: string;
+  readonly existing?: string;
+}
+
+/** Returns what setting the path `text` to `value` does to `base`, or undefined if that is no surprise. */
+export function settingEffect(base: Resolved, text: string, value: unknown): SettingEffect | undefined {
+  const variants = Object.fromEntries(base.variants.map((name) => [name, {}]));
+  const trees = [base.written, base.raw, { variants }];
+  const path = parsePath(text);
+  const spellings = [path, path.with(-1, otherSpelling(path.slice(0, -1), path[path.length - 1]) ?? "")];
+  if (spellings.some((each) => valueAt(base.written, each) !== undefined)) return undefined;
+  const depth = path.findIndex((_, i) =>
+    trees.every((tree) => valueAt(tree, path.slice(0, i + 1)) === undefined),
+  );
+  if (path[0] === "variants" && depth !== 1) return undefined;
+  const scenario = base.name;
+  if (depth < 0) return value === null ? { effect: "removes a default", scenario } : undefined;
+  const names = [
+    ...new Set(trees.flatMap((tree) => Object.keys(asMap(valueAt(tree, path.slice(0, depth)))))),
+  ];
+  const near = nearest(path[depth], names);
+  const hint = near ? { near } : names.length > 0 ? { existing: nameList(names, 5, " and ") } : {};
+  if (value === null) return { effect: "removes nothing", scenario, ...hint };
+  const entry = path.findIndex((key, i) => i >= depth && NAMED.has(path[i - 1]) && key !== "from");
+  if (entry < 0) return undefined;
+  const parent = pathText(path.slice(0, entry));
+  return { effect: "adds", scenario, entry: path[entry], parent, ...(entry === depth && hint) };
+}
+
+/** Words an effect as the rest of a sentence whose subject is the setting. */
+export function settingEffectText({
+  effect,
+  scenario,
+  entry,
+  parent,
+  near,
+  existing,
+}: SettingEffect): string {
+  if (effect === "removes a default") return `removes nothing from ${scenario}, because that is a default.`;
+  const action = effect === "adds" ? `adds ${JSON.stringify(entry)} to ${parent} of` : "removes nothing from";
+  if (near !== undefined) return `${action} ${scenario}. Did you mean ${JSON.stringify(near)}?`;
+  return `${action} ${scenario}.${existing === undefined ? "" : ` It has ${existing}.`}`;
+}

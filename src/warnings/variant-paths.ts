@@ -1,0 +1,76 @@
+/** Warns about the paths of a variant that are valid, but probably misspelled. */
+import { compile, ScenarioError } from "../scenario/index.ts";
+import { type Resolved, readWithOverrides } from "../scenario/load/load.ts";
+import { type KeyPath, parsePath, pathText, valueAt } from "../scenario/paths.ts";
+import { type SettingEffect, settingEffect } from "./setting-effects.ts";
+import type { ScenarioFinding } from "./warning.ts";
+
+/**
+ * Variants often add components on purpose. A new entry is therefore suspect only if the variant works
+ * without it, and if it gets just one of its keys or its name resembles an existing one. A numbered sibling,
+ * such as `web2` beside `web`, is no such resemblance.
+ */
+export function mistypedVariantPaths(resolved: Resolved): ScenarioFinding[] {
+  const { variant, variantChanges, legacy } = resolved;
+  if (variant === undefined || variantChanges === undefined || legacy !== undefined) return [];
+  const { changes, base } = variantChanges;
+  return Object.entries(changes).flatMap(([text, value]): ScenarioFinding[] => {
+    const path = parsePath(text);
+    // Most changes set a key that the baseline has, which needs no second reading of the scenario.
+    if (valueAt(base, path) !== undefined) return [];
+    const related = Object.keys(changes).filter(
+      (other) => other === text || sharesNewEntry(base, path, parsePath(other)),
+    );
+    const without = withoutChanges(resolved, related);
+    const effect = without && settingEffect(without, text, value);
+    if (effect === undefined || !isSuspect(effect, path, related.length)) return [];
+    if (effect.effect === "adds" && !compiles(without!)) return [];
+    const figures = { ...effect, scenario: resolved.asWritten.ownName };
+    return [
+      { code: "mistyped-variant-path", parts: [], figures, path: ["variants", variant, text], atKey: true },
+    ];
+  });
+}
+
+/** Returns whether two paths agree up to the first key that `base` lacks, and in the name that follows it. */
+function sharesNewEntry(base: unknown, path: KeyPath, other: KeyPath): boolean {
+  const depth = path.findIndex((_, i) => valueAt(base, path.slice(0, i + 1)) === undefined);
+  // Sections, such as `domains` and `failures`, have even positions, and the names in them odd ones.
+  const name = depth % 2 === 1 ? depth : depth + 1;
+  return path.slice(0, name + 1).every((key, i) => key === other[i]);
+}
+
+function isSuspect(
+  { effect, parent = "", entry = "", near }: SettingEffect,
+  path: KeyPath,
+  changes: number,
+): boolean {
+  if (effect !== "adds") return true;
+  const isPartial = changes === 1 && path.length > parsePath(parent).length + 1;
+  const stem = (name: string): string => name.replace(/[-_]?\d+$/, "");
+  return isPartial || (near !== undefined && stem(near) !== stem(entry));
+}
+
+/** Reads the variant without the changes at `paths`. Returns undefined if it is invalid without them. */
+function withoutChanges(
+  { asWritten, variant = "" }: Resolved,
+  paths: readonly string[],
+): Resolved | undefined {
+  const removals = paths.map((path) => [pathText(["variants", variant, path]), null]);
+  try {
+    return readWithOverrides(asWritten, { ...asWritten.overrides, ...Object.fromEntries(removals) });
+  } catch (error) {
+    if (error instanceof ScenarioError) return undefined;
+    throw error;
+  }
+}
+
+function compiles(resolved: Resolved): boolean {
+  try {
+    compile(resolved);
+    return true;
+  } catch (error) {
+    if (error instanceof ScenarioError) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,58 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { parseScenario } from "../../../src/scenario/index.ts";
+import { markedValues } from "../../../src/scenario/load/fixed-values.ts";
+import { ciTest } from "../../support/cases.ts";
+
+const SITE = `
+domains: {rack: {count: 3}}
+clusters:
+  prod:
+    platform: harvester
+    hosts: {hv: {count: 3, in: rack}}
+    instances: {etcd: {count: 3}, db: {count: 2}}
+services:
+  api: {quorum: {etcd: etcd}}
+  orders: {primary: db}
+`;
+
+function isAccepted(text: string, path: string, value: string): boolean {
+  try {
+    parseScenario(text, "scenarios/site.yaml", { [path]: parse(value) });
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns the paths that are marked as fixed although they can be set, or the reverse. */
+function wronglyMarked(text: string): string[] {
+  return markedValues(parseScenario(text, "scenarios/site.yaml"))
+    .filter(({ path, value, fixed = false }) => isAccepted(text, path, value) === fixed)
+    .map(({ path }) => path);
+}
+
+test("every listed path can be set, or is marked as fixed", () => {
+  expect(wronglyMarked(SITE)).toEqual([]);
+});
+
+ciTest.each(["opencenter-vsphere", "two-sites", "same-workload"])("the same holds for %s", (name) => {
+  expect(wronglyMarked(readFileSync(`scenarios/${name}.yaml`, "utf8"))).toEqual([]);
+});
+
+test("a timing of a quorum names the key that sets it, and that key replaces its row", () => {
+  const restore = (text: string) =>
+    markedValues(parseScenario(text, "site.yaml")).find(
+      ({ path }) => path === "services.api.quorum.etcd.restore",
+    );
+  expect(restore(SITE)).toMatchObject({ fixed: true, setWith: "services.api.rebuild" });
+  expect(restore(SITE.replace("{etcd: etcd}", "{etcd: etcd}, rebuild: never"))).toBeUndefined();
+});
+
+test("a 0.1.0 scenario marks the paths that its language lacks, but not those that need its notation", () => {
+  const file = "scenarios/same-workload-bare-metal.yaml";
+  const rows = markedValues(parseScenario(readFileSync(file, "utf8"), file));
+  const isFixed = (key: string) => rows.find(({ path }) => path === `quorums.etcd.${key}`)!.fixed ?? false;
+  expect(["patience", "restore", "electionTimeout"].map(isFixed)).toEqual([true, false, false]);
+});
