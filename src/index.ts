@@ -3,6 +3,7 @@ export type { Advice, AdvisedChange } from "./analysis/advise/advice.ts";
 export type { SizedDesign, Sizing } from "./analysis/size/sizing.ts";
 export type { WhatIfAnswer, WhatIfTable } from "./analysis/whatif/answer.ts";
 export { type AdviseOptions, advise } from "./api/advise.ts";
+export { type Batch, type BatchOptions, batch } from "./api/batch.ts";
 export { type Comparison, compare, type RunOptions, run } from "./api/run.ts";
 export {
   type Changes,
@@ -12,6 +13,8 @@ export {
   type ScenarioValue,
 } from "./api/scenario.ts";
 export { type SizeOptions, size } from "./api/size.ts";
+export type { DesignRow, StudyTables } from "./api/study.ts";
+export { type SweepOptions, type SweepResult, type SweepValue, sweep } from "./api/sweep.ts";
 export { type WhatIfOptions, whatif, whatifTable } from "./api/whatif.ts";
 export type {
   Difference,

@@ -35,3 +35,8 @@ export function checkPositiveInteger(name: string, value: number): void {
   if (!Number.isInteger(value) || value < 1)
     throw new RangeError(`${name} must be a positive integer, got ${JSON.stringify(value)}`);
 }
+
+export function checkMethod(method: string | undefined): void {
+  if (method !== undefined && !["forced", "plain"].includes(method))
+    throw new RangeError(`method must be "forced" or "plain", got ${JSON.stringify(method)}`);
+}

@@ -15,7 +15,13 @@ import type { RunnerOptions } from "../runner/options.ts";
 import type { Progress } from "../runner/pool/progress.ts";
 import { DEFAULT_PRECISION_GOAL } from "../runner/precision.ts";
 import { executeRun } from "../runner/run.ts";
-import { checkOptionNames, checkPositiveInteger, checkScenario, commonOptions } from "./options.ts";
+import {
+  checkMethod,
+  checkOptionNames,
+  checkPositiveInteger,
+  checkScenario,
+  commonOptions,
+} from "./options.ts";
 import type { LoadedScenario } from "./scenario.ts";
 
 /** The options of `run` and `compare`. */
@@ -106,19 +112,24 @@ function withVariants(scenario: LoadedScenario): LoadedScenario[] {
 
 function checkVariants(variants: readonly LoadedScenario[]): void {
   variants.forEach(checkScenario);
-  const names = variants.map(({ name }) => name);
-  if (names.length < 2)
-    throw new RangeError(`a comparison requires at least two scenarios, got ${names.length}`);
-  const duplicate = names.find((name, i) => names.indexOf(name) < i);
+  if (variants.length < 2)
+    throw new RangeError(`a comparison requires at least two scenarios, got ${variants.length}`);
+  checkUniqueNames(variants);
+}
+
+/** Throws a RangeError if `keyOf` gives two scenarios' names the same key. */
+export function checkUniqueNames(scenarios: readonly LoadedScenario[], keyOf = (name: string) => name): void {
+  const keys = scenarios.map(({ name }) => keyOf(name));
+  const duplicate = scenarios.find((_, i) => keys.indexOf(keys[i]) < i);
   if (duplicate !== undefined) {
     throw new RangeError(
-      `two scenarios are named ${JSON.stringify(duplicate)}; give each a unique name, for example with scenario.with({ name })`,
+      `two scenarios are named ${JSON.stringify(duplicate.name)}; give each a unique name, for example with scenario.with({ name })`,
     );
   }
 }
 
 /** Validates the options and fills in their defaults. Throws a RangeError for an invalid option. */
-function runnerOptions(options: RunOptions, models: readonly Model[]): RunnerOptions {
+export function runnerOptions(options: RunOptions, models: readonly Model[]): RunnerOptions {
   checkNames(options);
   const { precision } = options;
   const common = commonOptions(options);
@@ -169,7 +180,5 @@ function checkNames(options: RunOptions): void {
   if (options.replications !== undefined && options.precision !== undefined) {
     throw new RangeError("replications and precision are mutually exclusive; specify only one of them");
   }
-  if (options.method !== undefined && !["forced", "plain"].includes(options.method)) {
-    throw new RangeError(`method must be "forced" or "plain", got ${JSON.stringify(options.method)}`);
-  }
+  checkMethod(options.method);
 }

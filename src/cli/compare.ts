@@ -1,4 +1,5 @@
 /** `quorate compare`: simulates variants with common random numbers and tests which is better. */
+
 import { join } from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CompareOutcome } from "../analysis/compare/compare.ts";
@@ -28,6 +29,7 @@ import { VARIANT_OPTION } from "./options/variant.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
 import { onInterrupt, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
 import { writePages } from "./running/pages.ts";
+import { printNote } from "./running/print-error.ts";
 import { withProgress } from "./running/progress.ts";
 import { render } from "./running/render.ts";
 import { executeRunShard } from "./running/shard.ts";
@@ -118,6 +120,10 @@ export async function compareAndReport(
     process.stdout.write(await formatOutcome(outcome, folder, options));
     if (options.report && hasResults(outcome))
       await writePages([folder], options.json ?? options.markdown ?? false);
+  }
+  if (outcome.omittedInputs) {
+    const { omittedInputsText } = await import("../analysis/study/designs-table.ts");
+    printNote(omittedInputsText(outcome.omittedInputs));
   }
   printResumeHint(interrupt, folder);
   // The comparison fails only if every variant misses an SLO.

@@ -1,4 +1,5 @@
 /** `quorate export`: writes the result tables of a run as CSV, Parquet or JSON. */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
@@ -6,11 +7,13 @@ import { CLEAR_LINE, canRepaint } from "../report/terminal/appearance.ts";
 import type { ExportedTable } from "../storage/export/export-tables.ts";
 import { EXPORT_FORMATS, type ExportFormat } from "../storage/export/formats.ts";
 import type { RunTable } from "../storage/export/tables-of-run.ts";
+import { textOfFile } from "../storage/folder/entries.ts";
 import { RUN_FILE } from "../storage/run-folder.ts";
 import { formatCount } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
 import { checkStoredBatch } from "./batch/stored.ts";
 import { onInterrupt } from "./running/interrupt.ts";
+import { printNote } from "./running/print-error.ts";
 
 interface ExportArguments {
   readonly format: ExportFormat;
@@ -39,15 +42,17 @@ export function register(program: Command): void {
 }
 
 const HELP = `
+A batch or comparison also gets one combined file for each table of its runs.
 Existing files with the same names are replaced. A new run into the results
 folder deletes the exports in the default output folder. For format details and
 for reading the Arrow tables directly, see docs/guides/analyze.md.`;
 
 async function exportRun(run: string, options: ExportArguments): Promise<void> {
   const { tablesOfRun } = await import("../storage/export/tables-of-run.ts");
-  const tables = tablesOfRun(run, options.tables);
+  const listed = tablesOfRun(run, options.tables);
   await checkStoredBatch(run);
   const folder = options.out ?? defaultFolder(run, options.format);
+  const tables = withoutDesignInput(listed, folder, options.format);
   const { checkNoLink, exportTables } = await import("../storage/export/export-tables.ts");
   if (options.out === undefined) checkNoLink(folder);
   const interrupt = onInterrupt({}, () => {});
@@ -64,6 +69,16 @@ async function exportRun(run: string, options: ExportArguments): Promise<void> {
     process.stderr.write("Export interrupted. No files were written.\n");
     process.exitCode = interrupt.exitCode;
   }
+}
+
+/** Leaves out the table `designs` if it would replace designs.csv, a usual input of `sweep --designs`. */
+function withoutDesignInput(tables: RunTable[], folder: string, format: ExportFormat): RunTable[] {
+  const path = join(folder, "designs.csv");
+  const kept = tables.filter(({ name }) => name !== "designs");
+  if (format !== "csv" || kept.length === tables.length || !existsSync(path)) return tables;
+  if (/^variant[,\r\n]/.test(textOfFile(path))) return tables;
+  printNote(`${path} is not an earlier export, so it is kept. To export the designs, choose another --out.`);
+  return kept;
 }
 
 function parseNames(text: string): string[] {

@@ -1,8 +1,8 @@
 /** `quorate sweep`: parameter sweeps, sensitivity analysis, and ranking and selection. */
 
 import { type Command, Option } from "commander";
-import type { SweepPlan } from "../analysis/sweep/design.ts";
 import { hasSweepResult, type SweepOutcome } from "../analysis/sweep/outcome.ts";
+import { planOf } from "../analysis/sweep/sampling-choice.ts";
 import { withLegacySweepDefaults } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
 import { nothingFinished } from "../report/views/nothing-finished.ts";
@@ -23,6 +23,7 @@ import { VARIANT_OPTION } from "./options/variant.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
 import { onInterrupt, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
 import { writePages } from "./running/pages.ts";
+import { printNote } from "./running/print-error.ts";
 import { type ShowProgress, withProgress } from "./running/progress.ts";
 import { render } from "./running/render.ts";
 import { executeShard } from "./running/shard.ts";
@@ -119,16 +120,20 @@ Exit codes: 0 success, 2 invalid input, 99 no design qualifies,
 130 interrupted. Guide: docs/guides/sweep.md`;
 
 async function sweep(file: string, options: SweepArguments): Promise<void> {
-  checkOptions(options);
+  const { set = [], select, indifference, out, seed, variant } = options;
+  if (set.length === 0 && options.designs === undefined)
+    throw new UsageError(
+      "--set is required; specify a parameter to vary, such as --set clusters.prod.hosts.esx.count=8,12,16, or a table with --designs",
+    );
+  const plan = planOf(options, options.designs !== undefined);
   const { parseVariant } = await import("../scenario/load/single-variant.ts");
   const { scenarioText, readInputFile } = await import("../scenario/input-files.ts");
   const { compile } = await import("../scenario/index.ts");
-  const { set = [], select, indifference, out, seed, variant } = options;
   const text = scenarioText(file);
   const base = parseVariant(text, file, variant, overridesOf(options));
   const model = compile(base);
   const table = options.designs === undefined ? undefined : decodeText(readInputFile(options.designs));
-  const asked = { set, table, plan: planOf(options), ...(select && { select: { indifference } }) };
+  const asked = { set, table, plan, ...(select && { select: { indifference } }) };
   return sweepAndReport(
     base,
     asked,
@@ -143,25 +148,15 @@ async function sweep(file: string, options: SweepArguments): Promise<void> {
  */
 export async function sweepAndReport(
   base: Resolved,
-  { set, table, plan, select }: StoredSweepRequest,
+  request: StoredSweepRequest,
   folderOf: () => string,
   options: SweepArguments,
 ): Promise<void> {
-  const { parseParameters } = await import("./options/parameters.ts");
-  const { readDesigns } = await import("./input/designs.ts");
-  const { planSweep } = await import("../analysis/sweep/plan.ts");
+  const { requestedSweep } = await import("../analysis/sweep/request.ts");
   const { runSweep, sweepShard } = await import("../analysis/sweep/run-sweep.ts");
   const { seed, method, replications, confidence, workers = defaultWorkers(), shard, resumes } = options;
-  const sweep = planSweep(base, {
-    ...(table === undefined
-      ? { parameters: parseParameters(set) }
-      : readDesigns(table, options.designs ?? REQUEST_FILE)),
-    table,
-    set,
-    plan,
-    seed,
-    selects: select !== undefined,
-  });
+  const { sweep, note } = requestedSweep(base, request, seed, options.designs ?? REQUEST_FILE);
+  if (note !== undefined) printNote(note);
   const label = `${formatCount(sweep.design.points.length)} designs: `;
   const sweepOptions = (folder: string, signal: AbortSignal, show: ShowProgress) => ({
     seed,
@@ -169,7 +164,7 @@ export async function sweepAndReport(
     replications,
     confidence,
     workers,
-    select,
+    select: request.select,
     resumes,
     folder,
     signal,
@@ -191,34 +186,6 @@ export async function sweepAndReport(
   }
   printResumeHint(interrupt, folder);
   process.exitCode = interrupt.exitCode ?? (missesAll(outcome) ? OBJECTIVE_MISSED : 0);
-}
-
-function checkOptions(options: SweepArguments): void {
-  const { set = [], latin, morris, sobol, oneAtATime, select, indifference } = options;
-  if (set.length === 0 && options.designs === undefined)
-    throw new UsageError(
-      "--set is required; specify a parameter to vary, such as --set clusters.prod.hosts.esx.count=8,12,16, or a table with --designs",
-    );
-  const designs = Object.entries({ latin, morris, sobol, "one-at-a-time": oneAtATime })
-    .filter(([, value]) => value !== undefined)
-    .map(([name]) => `--${name}`);
-  if (designs.length > 1)
-    throw new UsageError(`${designs.join(" and ")} cannot be combined; specify only one of them`);
-  if (select && designs.length > 0 && latin === undefined)
-    throw new UsageError(`--select cannot be combined with ${designs[0]}; use it alone or with --latin`);
-  if (select && options.replications === 1)
-    throw new UsageError(
-      "--select requires at least two replications per design; increase or omit --replications",
-    );
-  if (indifference !== undefined && !select) throw new UsageError("--indifference requires --select");
-}
-
-function planOf({ latin, morris, sobol, oneAtATime, designs }: SweepArguments): SweepPlan {
-  if (designs !== undefined) return { kind: "table" };
-  if (latin !== undefined) return { kind: "latin", size: latin };
-  if (morris !== undefined) return { kind: "morris", size: morris };
-  if (sobol !== undefined) return { kind: "sobol", size: sobol };
-  return { kind: oneAtATime ? "one-at-a-time" : "grid" };
 }
 
 /**

@@ -12,14 +12,15 @@ import { metricRows } from "../metrics/estimates/metric-rows.ts";
 import type { Estimates, Result } from "../metrics/estimates/result.ts";
 import { hasUnseenFailures, unseenFinding, unseenWarnings } from "../metrics/estimates/unseen-warnings.ts";
 import { warningsOf } from "../metrics/estimates/warnings.ts";
+import { yearRows } from "../metrics/estimates/year-rows.ts";
 import type { Model } from "../model/model.ts";
 import { hasObjective } from "../model/services.ts";
 import { uncertaintyOf } from "../model/uncertain-parameters.ts";
 import { momentsOf } from "../statistics/moments.ts";
 import { complementInterval } from "../statistics/nines.ts";
 import { writeRows } from "../storage/write-rows.ts";
-import type { Table } from "../tables/table.ts";
-import { CAUSES, CUT_SETS, IMPORTANCE, INPUTS, METRICS, RISKS } from "../tables/tables.ts";
+import type { RowOf, Table } from "../tables/table.ts";
+import { CAUSES, CUT_SETS, IMPORTANCE, INPUTS, METRICS, RISKS, YEARS } from "../tables/tables.ts";
 import { YEAR } from "../text/units.ts";
 import { placementsExamined } from "../warnings/fatal-losses.ts";
 import type { Warning } from "../warnings/warning.ts";
@@ -181,7 +182,9 @@ export class ActiveRun {
     );
     const worst = folder === undefined ? undefined : await this.#startWorstCase(folder);
     const estimates = estimate(accumulator, options.confidence);
-    const written = folder === undefined ? {} : await writeEstimates(estimates, model, folder, this.#layout);
+    const years = () => (model.isMetricsOnly ? [] : yearRows(accumulator, options.confidence));
+    const written =
+      folder === undefined ? {} : await writeEstimates(estimates, years(), model, folder, this.#layout);
     adoptPlacements(model, await placements);
     const run = runManifest(scenario, model, options, estimates, {
       accumulator,
@@ -312,6 +315,7 @@ export async function simulateInStages(
 /** Writes the tables of estimates. Returns the row count of each by file name. */
 async function writeEstimates(
   estimates: Estimates,
+  years: readonly RowOf<typeof YEARS>[],
   model: Model,
   folder: string,
   { metadata, stored }: TableLayout,
@@ -322,6 +326,7 @@ async function writeEstimates(
     [METRICS, metricRows(estimates, model)],
     [RISKS, risks],
     [CAUSES, causes],
+    [YEARS, years],
     ...(model.unknowns ? [[INPUTS, inputRows(model, metadata.seed)] as const] : []),
     [IMPORTANCE, services.flatMap(({ importance }) => importance)],
     [CUT_SETS, services.flatMap(({ cutSets }) => cutSets)],

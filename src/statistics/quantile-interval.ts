@@ -52,7 +52,7 @@ export function quantileInterval(
  * Returns a quantile of ascending values by linear interpolation at rank 1 + (n - 1) p, which is type 7 of
  * Hyndman and Fan (1996).
  */
-function interpolatedQuantile(sorted: Float64Array, probability: number): number {
+export function interpolatedQuantile(sorted: Float64Array, probability: number): number {
   const position = (sorted.length - 1) * probability;
   const below = Math.floor(position);
   const low = sorted[below] as number;

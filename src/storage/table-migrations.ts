@@ -1,14 +1,16 @@
 /** Opens a stored table of any format as a table of the current format. The file itself is never changed. */
+
 import { tableFromFormat1 } from "../compat/storage/format-1-tables.ts";
 import { MAINTENANCE_DELAYS, REBALANCING_EVICTIONS, STUN_TIME } from "../tables/schemas/activity.ts";
+import { VARIANT } from "../tables/schemas/columns.ts";
 import { DIFFERENCES, ORDER_CHANCE } from "../tables/schemas/differences.ts";
 import { DISPLACED_BY, PLANNED_TIMES } from "../tables/schemas/outages.ts";
 import { DEGRADED_TIME } from "../tables/schemas/replications.ts";
-import { ACTIVITY, OUTAGES, REPLICATIONS } from "../tables/tables.ts";
+import { ACTIVITY, OUTAGES, REPLICATIONS, VERDICTS } from "../tables/tables.ts";
 import { ArrowTableFile } from "./arrow-table-file.ts";
 import { PROVENANCE, readableProvenance, STORED_FORMAT } from "./provenance.ts";
 import { damaged } from "./results-error.ts";
-import { type TableSource, withConstantColumn, withMetadata } from "./table-source.ts";
+import { type TableSource, withConstantColumn, withCopiedColumn, withMetadata } from "./table-source.ts";
 import { withDowntimePerYear } from "./yearly-downtime-column.ts";
 
 /**
@@ -56,8 +58,10 @@ const MIGRATIONS: Readonly<Record<number, Migration>> = {
   10: (source) => source,
   // Format 12 only adds unforced.arrow and optional fields.
   11: (source) => source,
-  12: (source, table) =>
-    table === ACTIVITY.name ? withConstantColumn(source, REBALANCING_EVICTIONS) : source,
+  12: (source, table) => {
+    if (table === VERDICTS.name) return withCopiedColumn(source, VARIANT, "scenario");
+    return table === ACTIVITY.name ? withConstantColumn(source, REBALANCING_EVICTIONS) : source;
+  },
 };
 
 /**

@@ -15,10 +15,10 @@ export type CellValue = number | string | boolean | null;
 export async function writeRows<T extends Table>(
   path: string,
   table: T,
-  rows: readonly Readonly<Record<T["columns"][number]["name"], CellValue>>[],
+  rows: Iterable<Readonly<Record<T["columns"][number]["name"], CellValue>>>,
   metadata: Readonly<Record<string, string>>,
 ): Promise<{ rows: number }> {
-  const log = new ColumnLog<Table>(table, Math.max(1, rows.length));
+  const log = new ColumnLog<Table>(table);
   const codes = new Map<string, Map<string, number>>();
   for (const column of table.columns) {
     if (column.dictionary !== undefined) codes.set(column.dictionary, new Map());

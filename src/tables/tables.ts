@@ -12,6 +12,7 @@ import { CHAINS } from "./schemas/chains.ts";
 import { CONTINGENCIES } from "./schemas/contingencies.ts";
 import { CUT_SETS } from "./schemas/cut-sets.ts";
 import { DEGRADED } from "./schemas/degraded.ts";
+import { DESIGNS } from "./schemas/designs.ts";
 import { DIFFERENCES } from "./schemas/differences.ts";
 import { IMPORTANCE } from "./schemas/importance.ts";
 import { INCIDENTS } from "./schemas/incidents.ts";
@@ -30,6 +31,7 @@ import { SIZES } from "./schemas/sizes.ts";
 import { TIMELINE } from "./schemas/timeline.ts";
 import { UNFORCED } from "./schemas/unforced.ts";
 import { VIOLATIONS } from "./schemas/violations.ts";
+import { YEARS } from "./schemas/years.ts";
 import type { Table } from "./table.ts";
 
 export {
@@ -41,6 +43,7 @@ export {
   CONTINGENCIES,
   CUT_SETS,
   DEGRADED,
+  DESIGNS,
   DIFFERENCES,
   IMPORTANCE,
   INCIDENTS,
@@ -59,6 +62,7 @@ export {
   UNFORCED,
   VERDICTS,
   VIOLATIONS,
+  YEARS,
 };
 
 /**
@@ -69,6 +73,8 @@ export const TABLES: readonly Table[] = [
   METRICS,
   RISKS,
   CAUSES,
+  YEARS,
+  DESIGNS,
   DIFFERENCES,
   REPLICATIONS,
   INPUTS,

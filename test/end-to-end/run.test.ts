@@ -40,6 +40,7 @@ describe("the result files are byte-identical", () => {
     expect(Object.keys(hashes(runs[0])).sort()).toEqual([
       "activity.arrow",
       "branches.json",
+      "causes.arrow",
       "chains.arrow",
       "cut_sets.arrow",
       "degraded.arrow",
@@ -57,6 +58,7 @@ describe("the result files are byte-identical", () => {
       "unforced.arrow",
       "violations.arrow",
       "worst.json",
+      "years.arrow",
     ]);
     expect(hashes(runs[1])).toEqual(hashes(runs[0]));
     const [firstRun, secondRun] = runs.map((folder) => {

@@ -132,7 +132,12 @@ ciTest("a site that is never overloaded meets a strict limit on degraded time", 
 ciTest("the summary leaves out the maintenance that an SLO excludes", async () => {
   const patches = "changes: {patches: {to: c, every: 30d, takes: 2d}}";
   const hosts = "{count: 1, start: 10m, failures: hypervisor-host-default}";
-  const { text } = await run(site("{availability: 99%, excluding: maintenance}", patches, hosts), "-n", "20");
+  const { text } = await run(
+    site("{availability: 99%, excluding: maintenance}", patches, hosts),
+    "-n",
+    "20",
+    "--full",
+  );
   expect(text).toContain("99 % unplanned: met");
   // The maintenance alone is six times the budget, so it would leave no margin.
   expect(text).toMatch(/s misses its SLO if assumed failure rates rise \d[\d.]*-fold/);

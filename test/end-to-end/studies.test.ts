@@ -56,7 +56,6 @@ test.each([3, 12])("a table gives no sensitivity measures with %i replications",
 test.each([
   [`,${MODE}.mtbf\n0,1y`, /d.csv:1:1 .*index=False/],
   [`${MODE}.mtbf\n1y\n2y\n1y`, /d.csv:4:1 .*repeats line 2/],
-  [`${MODE}.mtbf,${MODE}.repair\n,\n1y,2h`, /d.csv:3:1 .*no values/],
   [`${MODE}.mtbf\n[1y`, /d.csv:2:1 .*not a single value/],
 ])("refuses the table %j", async (text, message) => {
   writeScenario(inFolder("d.csv"), text);
@@ -119,3 +118,27 @@ test.each(["script: {file: h.csv}", "script: h.csv", "variants: {replayed: {scri
     expect((await run(`explain out/scenario.yaml${variant}`)).code).toBe(0);
   },
 );
+
+test.each([
+  ["blank rows", `\n${MODE}.mtbf,${MODE}.repair\n\n1y,2h\n,\n2y,\n`],
+  ["a title and an unused column", `Designs,,\n${MODE}.mtbf,${MODE}.repair,Notes\n1y,2h,\n2y,,\n`],
+  ["trailing separators", `${MODE}.mtbf;${MODE}.repair;\r\n1y;2h;\r\n2y;;\r\n`],
+  ["headings in another case", `${MODE.toUpperCase()}.MTBF,${MODE}.Repair\n1y,2h\n2y,\n`],
+])("reads a table with %s", async (_form, text) => {
+  writeScenario(inFolder("d.csv"), text);
+  expect((await run("sweep site.yaml --designs d.csv -n 2 --method plain -q --no-report -o out")).code).toBe(
+    0,
+  );
+  const designs = tableFromIPC(readFileSync(inFolder("out/designs.arrow"))).toArray();
+  expect(designs.map((row) => [row.point, row[`${MODE}.mtbf`] / 31_536_000, row[`${MODE}.repair`]])).toEqual([
+    [0, 1, 7200],
+    [1, 2, 3600],
+  ]);
+});
+
+test("a heading in another case can name a key that the scenario does not set", async () => {
+  writeScenario(inFolder("d.csv"), "Services.API.Objective\n99%\n99.9%\n");
+  await run("sweep site.yaml --designs d.csv -n 2 --method plain -q --no-report -o out");
+  const designs = tableFromIPC(readFileSync(inFolder("out/designs.arrow"))).toArray();
+  expect(designs.map((row) => row["services.api.objective"])).toEqual([0.99, expect.closeTo(0.999, 9)]);
+});

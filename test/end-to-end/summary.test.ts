@@ -49,13 +49,13 @@ ciTest(
     expect(text.split("\n").filter(({ length }) => length > 80)).toEqual([]);
     expect(text).toMatch(/^shop +(59.\d|60(.\d)?) min.* 5.0 h +10 h +18 % +1.[78] %$/m);
     expect(unwrapped(text)).toMatch(
-      /room outage shop, books 5.0 y 5 h 60 min 11 kEUR host disk books 2.0 y 8 h 4.0 h 4.0 kEUR/,
+      /room outage shop 5 y 5 h 60 min 11 kEUR books host disk books 2 y 8 h 4 h 4.0 kEUR/,
     );
     // One hour a year is 11.4 % of the error budget of 8.76 h.
     expect(text).toMatch(/^shop meets its 99.9 % SLO on average, using 11(.4)? % of the error budget\.$/m);
     expect(text).toContain("! room-1 is a single point of failure: it holds 2 of 2 hosts of shop.");
     const page = unwrapped(readFileSync(inFolder("results/s-1/report.html"), "utf8"));
-    for (const phrase of ["The SLO is met", "shop, books", "11 kEUR"]) expect(page).toContain(phrase);
+    for (const phrase of ["The SLO is met", "also down", "11 kEUR"]) expect(page).toContain(phrase);
   },
 );
 

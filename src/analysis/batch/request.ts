@@ -1,13 +1,12 @@
 /** Defines the request.json of a batch, which stores every scenario so that the batch can be resumed. */
 import { join } from "node:path";
 import { z } from "zod";
-import { BATCH_MEMBER_FOLDER } from "../../metrics/estimates/manifest.ts";
 import { REQUEST, type Request, readWithChecksum, requestIn } from "../../runner/checkpoints/request.ts";
 import { runsBelow } from "../../storage/folder/batch-files.ts";
 import { verifiedPath } from "../../storage/folder/checksums.ts";
 import { entryExists, isFolder } from "../../storage/folder/entries.ts";
 import { storedCommand } from "../../storage/folder/stored-command.ts";
-import { variantFolder } from "../../storage/folder/variant-folder.ts";
+import { BATCH_MEMBER_FOLDER, variantFolder } from "../../storage/folder/variant-folder.ts";
 import { PROVENANCE, readableProvenance } from "../../storage/provenance.ts";
 import { readJson } from "../../storage/read-json.ts";
 import { damaged, ResultsError } from "../../storage/results-error.ts";
@@ -18,7 +17,7 @@ const BATCH_REQUEST = PROVENANCE.extend({
   runs: z
     .array(
       z.object({
-        folder: BATCH_MEMBER_FOLDER,
+        folder: z.string().regex(BATCH_MEMBER_FOLDER),
         request: REQUEST.refine(({ command, scenarios }) => command === "run" && scenarios.length === 1),
       }),
     )
@@ -63,7 +62,7 @@ function separateRunsIn(folder: string): ResumableBatch | undefined {
 }
 
 function ownRequest(batch: string, member: string): Request {
-  if (!BATCH_MEMBER_FOLDER.safeParse(member).success)
+  if (!BATCH_MEMBER_FOLDER.test(member))
     throw new ResultsError(
       `${join(batch, member)} cannot be part of a batch; rename it with only letters, digits, hyphens and underscores`,
     );

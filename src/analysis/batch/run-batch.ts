@@ -2,6 +2,7 @@
  * Runs the scenarios of a batch one after another. Each is an independent run with its own folder, lock and
  * checkpoints. The batch folder adds the request that lists them all, and the combined tables.
  */
+
 import { join } from "node:path";
 import { Runaway } from "../../kernel/runaway.ts";
 import type { Shard } from "../../runner/checkpoints/job.ts";
@@ -14,12 +15,13 @@ import { Output } from "../../storage/folder/output.ts";
 import { currentProvenance } from "../../storage/provenance.ts";
 import { REQUEST_FILE, writeJson } from "../../storage/run-folder.ts";
 import { sha256 } from "../../storage/sha256.ts";
+import type { DesignsTable } from "../study/designs-table.ts";
 import { type BatchMember, isFinished, prepareFolders, requestFor } from "./members.ts";
 import type { BatchRequest } from "./request.ts";
 import { SharedWorkers } from "./shared-workers.ts";
-import { storedResult, writeBatchTables } from "./tables.ts";
+import { storedRun, writeBatchTables } from "./tables.ts";
 
-export interface BatchOptions extends Pick<MultiRunOptions, "signal" | "onProgress"> {
+export interface BatchSetup extends Pick<MultiRunOptions, "signal" | "onProgress"> {
   readonly folder: string;
   /** Whether to keep the scenarios that are already finished, instead of running them again. */
   readonly resumes?: boolean;
@@ -30,13 +32,15 @@ export interface BatchOutcome {
   readonly runs: readonly (RunOutcome & { readonly folder: string })[];
   /** Whether the combined tables were written. An interruption can prevent that. */
   readonly isPublished: boolean;
+  /** Present if the tables were written. */
+  readonly designs?: DesignsTable;
 }
 
 /**
  * Runs `members` and writes the combined tables. An interrupted batch can be resumed, and its tables cover
  * the results so far. Rejects with the same errors as a single run.
  */
-export function executeBatch(members: readonly BatchMember[], options: BatchOptions): Promise<BatchOutcome> {
+export function executeBatch(members: readonly BatchMember[], options: BatchSetup): Promise<BatchOutcome> {
   const { folder, signal, resumes = false } = options;
   return withBatchFolder(members, options, "result", async (output, request, optionsFor) => {
     const runs: (RunOutcome & { folder: string })[] = [];
@@ -45,7 +49,7 @@ export function executeBatch(members: readonly BatchMember[], options: BatchOpti
       const path = join(folder, member.folder);
       const outcome =
         resumes && isFinished(folder, member)
-          ? { result: await storedResult(path), replaced: false }
+          ? { result: (await storedRun(path)).result, replaced: false }
           : await executeRun(member.scenario, member.model, await optionsFor(member)).catch(naming(member));
       runs.push({ ...outcome, folder: path });
     }
@@ -53,7 +57,7 @@ export function executeBatch(members: readonly BatchMember[], options: BatchOpti
     const count = runs.filter(({ result }) => result.run.replications.finished > 0).length;
     if (count === 0 || (interrupted && resumes)) return { runs, isPublished: false };
     writeJson(output.staged, REQUEST_FILE, request);
-    await writeBatchTables(output.staged, {
+    const designs = await writeBatchTables(output.staged, {
       folder,
       members: members.slice(0, count).map((member) => member.folder),
       version: request.quorate,
@@ -62,7 +66,7 @@ export function executeBatch(members: readonly BatchMember[], options: BatchOpti
     });
     output.publish();
     if (!interrupted) output.removeUnfinished((name) => name === REQUEST_FILE);
-    return { runs, isPublished: true };
+    return { runs, isPublished: true, designs };
   });
 }
 
@@ -73,7 +77,7 @@ export function executeBatch(members: readonly BatchMember[], options: BatchOpti
 export function executeBatchShard(
   members: readonly BatchMember[],
   part: Shard,
-  options: BatchOptions,
+  options: BatchSetup,
 ): Promise<boolean> {
   return withBatchFolder(members, options, "part", async (_output, _request, optionsFor) => {
     for (const member of members) {
@@ -91,7 +95,7 @@ type OptionsFor = (member: BatchMember) => Promise<RunnerOptions & { readonly fo
 /** Locks the batch folder, checks the scenarios' folders and saves the request, and then calls `work`. */
 async function withBatchFolder<T>(
   members: readonly BatchMember[],
-  { folder, signal, onProgress }: BatchOptions,
+  { folder, signal, onProgress }: BatchSetup,
   makes: "result" | "part",
   work: (output: Output, request: BatchRequest, optionsFor: OptionsFor) => Promise<T>,
 ): Promise<T> {

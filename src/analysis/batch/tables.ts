@@ -2,18 +2,23 @@
  * Combines the stored results of a batch's scenarios into its tables and run.json. They depend only on the
  * stored results, so they are the same however the batch was run.
  */
+
 import { join } from "node:path";
+import type { ServiceCause } from "../../metrics/estimates/causes.ts";
 import { type BatchManifest, manifestHead } from "../../metrics/estimates/manifest.ts";
 import { readManifest } from "../../metrics/estimates/read-manifest.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
 import { reasonSentence, roundShare } from "../../runner/manifest.ts";
-import { readResult } from "../../runner/stored/read-result.ts";
+import { readResult, type StoredResult } from "../../runner/stored/read-result.ts";
 import { checksumsIn, completeFolder, verifiedPath } from "../../storage/folder/checksums.ts";
 import { readRows } from "../../storage/read-rows.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { writeRows } from "../../storage/write-rows.ts";
 import type { RowOf } from "../../tables/table.ts";
 import { BATCH_METRICS, METRICS, VERDICTS } from "../../tables/tables.ts";
+import { InputDifferences } from "../study/design-inputs.ts";
+import { type DesignsTable, designsTable } from "../study/designs-table.ts";
+import { writeStudyTables } from "../study/tables.ts";
 
 /** The scenarios whose results are combined. */
 export interface BatchContents extends Pick<BatchManifest, "not_run" | "interrupted"> {
@@ -25,14 +30,18 @@ export interface BatchContents extends Pick<BatchManifest, "not_run" | "interrup
 }
 
 /** Writes the combined tables, run.json and the checksums to the folder `staged`. */
-export async function writeBatchTables(staged: string, contents: BatchContents): Promise<void> {
+export async function writeBatchTables(staged: string, contents: BatchContents): Promise<DesignsTable> {
   const { folder, members, version, not_run, interrupted } = contents;
   const scenarios: BatchManifest["scenarios"] = [];
   const metrics: RowOf<typeof BATCH_METRICS>[] = [];
   const verdicts: RowOf<typeof VERDICTS>[] = [];
+  const causes: ServiceCause[] = [];
+  const varied = new InputDifferences();
   for (const member of members) {
     const path = join(folder, member);
-    const result = await storedResult(path);
+    const { result, inputs } = await storedRun(path);
+    varied.add(inputs.values ?? []);
+    for (const row of result.causes) causes.push(row);
     const { scenario, seed, horizon_s, warm_up_s, replications } = result.run;
     for (const row of await readRows(verifiedPath(path, METRICS.file), METRICS))
       metrics.push({ scenario: scenario.name, ...row });
@@ -51,21 +60,27 @@ export async function writeBatchTables(staged: string, contents: BatchContents):
   const metadata = { ...(seeds.size === 1 && { seed: scenarios[0].seed }), version };
   await writeRows(join(staged, BATCH_METRICS.file), BATCH_METRICS, metrics, metadata);
   await writeRows(join(staged, VERDICTS.file), VERDICTS, verdicts, metadata);
+  const designs = designsTable(
+    scenarios.map(({ name }) => ({ variant: name })),
+    varied.varying(),
+  );
+  const counts = await writeStudyTables(staged, { designs, causes }, metadata);
   completeFolder(staged, {
     ...manifestHead(version),
     command: "batch",
     scenarios,
     not_run,
     interrupted,
-    tables: { [BATCH_METRICS.file]: metrics.length, [VERDICTS.file]: verdicts.length },
+    tables: { [BATCH_METRICS.file]: metrics.length, [VERDICTS.file]: verdicts.length, ...counts },
   } satisfies BatchManifest);
+  return designs;
 }
 
 /** Reads the result of one scenario. Rejects with a ResultsError if `folder` holds no intact run. */
-export async function storedResult(folder: string): Promise<Result> {
+export async function storedRun(folder: string): Promise<StoredResult> {
   const manifest = readManifest(folder);
   if (manifest.kind !== "run") throw new ResultsError(`${folder} is not the folder of a run`);
-  return (await readResult(folder, manifest.run)).result;
+  return readResult(folder, manifest.run);
 }
 
 /** Returns the scenarios of a batch whose results were changed or removed after its tables were written. */
@@ -109,6 +124,7 @@ function verdictRows({ run, services }: Result): RowOf<typeof VERDICTS>[] {
         confidence: run.confidence,
         replications: run.replications.finished,
         method: reached?.method ?? null,
+        variant: run.scenario.name,
       };
     }),
   );

@@ -5,6 +5,7 @@
 
 import { join } from "node:path";
 import { manifestHead } from "../../metrics/estimates/manifest.ts";
+import { metricRows } from "../../metrics/estimates/metric-rows.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
 import { uncertaintyOf } from "../../model/uncertain-parameters.ts";
@@ -27,6 +28,9 @@ import { removeIfEmpty } from "../../storage/folder/entries.ts";
 import { variantFolder } from "../../storage/folder/variant-folder.ts";
 import { writeRows } from "../../storage/write-rows.ts";
 import { DIFFERENCES } from "../../tables/tables.ts";
+import { InputDifferences } from "../study/design-inputs.ts";
+import { designsTable } from "../study/designs-table.ts";
+import { writeStudyTables } from "../study/tables.ts";
 import { compareVariants, type Difference, servicesWithUnseenFailures } from "./comparison.ts";
 
 export interface ComparisonSetup extends MultiRunOptions {
@@ -43,6 +47,8 @@ export interface CompareOutcome {
   readonly interrupted: boolean;
   /** Whether this comparison replaced an earlier one in the results folder. */
   readonly replaced: boolean;
+  /** The number of varying inputs that designs.arrow omits. */
+  readonly omittedInputs?: number;
 }
 
 /**
@@ -84,8 +90,9 @@ export async function compareExperiment(
     };
     if (folder !== undefined && hasResults(outcome)) {
       removeIfEmpty(...variants.map(({ model }) => join(folder, variantFolder(model.name))));
-      await writeComparison(outcome, folder, options);
+      const omittedInputs = await writeComparison(outcome, variants, folder, options);
       job?.publish();
+      return { ...outcome, omittedInputs };
     }
     return outcome;
   } catch (error) {
@@ -157,16 +164,27 @@ function leastFinished(runs: readonly Result[]): number {
   return runs.length === 0 ? 0 : Math.min(...runs.map(({ run }) => run.replications.finished));
 }
 
+/** Returns the number of varying inputs that designs.arrow omits. */
 async function writeComparison(
   outcome: CompareOutcome,
+  variants: readonly CompiledScenario[],
   folder: string,
   options: MultiRunOptions,
-): Promise<void> {
+): Promise<number> {
   const { seed, version } = options;
   const { runs, differences } = outcome;
   const [first] = runs;
   const written = runs.filter(({ run }) => run.replications.finished > 0);
   await writeRows(join(folder, DIFFERENCES.file), DIFFERENCES, differences, { seed, version });
+  const varied = new InputDifferences();
+  for (const { scenario } of variants.slice(0, written.length)) varied.add(scenario.values);
+  const designs = designsTable(
+    written.map(({ run }) => ({ variant: run.scenario.name })),
+    varied.varying(),
+  );
+  const metrics = written.flatMap((result, i) => metricRows(result, variants[i].model));
+  const causes = written.flatMap((result) => result.causes);
+  const counts = await writeStudyTables(folder, { designs, metrics, causes }, { seed, version });
   completeFolder(folder, {
     ...manifestHead(version),
     command: "compare",
@@ -182,6 +200,7 @@ async function writeComparison(
     confidence: options.confidence,
     replications: { asked: first?.run.replications.asked ?? 0, finished: leastFinished(runs) },
     interrupted: outcome.interrupted,
-    tables: { [DIFFERENCES.file]: differences.length },
+    tables: { [DIFFERENCES.file]: differences.length, ...counts },
   });
+  return designs.omitted;
 }

@@ -14,7 +14,7 @@ import { withBranches } from "../../runner/pool/branches.ts";
 import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
 import { UNFORCED } from "../../tables/tables.ts";
 import { planFor } from "../designs/simulate.ts";
-import type { SweepOptions } from "./outcome.ts";
+import type { SweepSetup } from "./outcome.ts";
 
 /**
  * The number of a sweep's design points for which a pilot run tunes importance sampling. The first and last
@@ -37,7 +37,7 @@ export async function learnBranchPlans(
   job: Job,
   points: readonly number[],
   modelOf: (point: number) => Model,
-  { seed, workers, signal, method, onProgress }: Omit<SweepOptions, "replications">,
+  { seed, workers, signal, method, onProgress }: Omit<SweepSetup, "replications">,
 ): Promise<readonly BranchPlan[]> {
   if (points.length === 0) return [];
   const pilots = Math.min(PILOT_POINTS, points.length);

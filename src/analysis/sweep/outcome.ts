@@ -1,10 +1,12 @@
 /** Defines the types for a sweep, its options and its outcome. */
+
 import type { Model } from "../../model/model.ts";
 import type { Method } from "../../runner/method.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 import type { RunScenario } from "../../runner/stored/scenario.ts";
 import type { DesignOverload } from "../../warnings/overload/overload.ts";
 import type { Warning } from "../../warnings/warning.ts";
+import type { VaryingInput } from "../study/design-inputs.ts";
 import type { SweepCandidate } from "./candidates.ts";
 import type { DesignMatrix } from "./design.ts";
 import type { Parameter, Value } from "./parameter.ts";
@@ -25,6 +27,8 @@ export interface Sweep {
   readonly baselineValues: readonly (Value | undefined)[];
   /** The services, SLOs and cost of each design point. */
   readonly candidates: readonly SweepCandidate[];
+  /** The inputs whose effective values differ between the design points. */
+  readonly inputs: readonly VaryingInput[];
   readonly modelOf: (point: number) => Model;
   /** The warnings about features of the scenario that a sweep does not evaluate. */
   readonly warnings: readonly Warning[];
@@ -33,7 +37,7 @@ export interface Sweep {
   readonly warmUp: number;
 }
 
-export interface SweepOptions {
+export interface SweepSetup {
   readonly seed: string;
   /** The sampling method: importance sampling (the default) or plain Monte Carlo. */
   readonly method?: Method;
@@ -76,7 +80,7 @@ export type OverloadedPoints = ReadonlyMap<number, DesignOverload>;
 
 export interface SweepOutcome {
   readonly sweep: Sweep;
-  readonly options: SweepOptions;
+  readonly options: SweepSetup;
   readonly points: readonly SimulatedPoint[];
   /** The names of the reported services. */
   readonly services: readonly string[];

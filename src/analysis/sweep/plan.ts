@@ -2,7 +2,7 @@
 
 import { POINTS_MAX } from "../../runner/checkpoints/limits.ts";
 import { runScenario } from "../../runner/stored/scenario.ts";
-import { compile, type Resolved } from "../../scenario/index.ts";
+import { compile, compileFixed, type Resolved } from "../../scenario/index.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { UsageError } from "../../usage-error.ts";
 import { importGaps } from "../../warnings/import-gaps.ts";
@@ -16,7 +16,7 @@ import {
   checkObjectives,
   checkPaths,
   checkPoints,
-  modelsOf,
+  scenariosOf,
   withoutBaselineValues,
 } from "./points.ts";
 import { sweepRandom } from "./random.ts";
@@ -53,8 +53,8 @@ export function planSweep(base: Resolved, request: SweepRequest): Sweep {
       : request.parameters;
   checkSize(request, parameters);
   const design = createDesign(plan, parameters, sweepRandom(request.seed, "design"), request.points);
-  const modelOf = modelsOf(base, parameters, design);
-  const candidates = checkPoints(parameters, design, modelOf);
+  const scenarioOf = scenariosOf(base, parameters, design);
+  const { candidates, inputs } = checkPoints(parameters, design, scenarioOf);
   checkCandidates(candidates, watchedNames(candidates));
   if (selects) checkObjectives(candidates);
   const { horizon, warmUp } = model;
@@ -66,7 +66,8 @@ export function planSweep(base: Resolved, request: SweepRequest): Sweep {
     design,
     baselineValues,
     candidates,
-    modelOf,
+    inputs,
+    modelOf: (point) => compileFixed(scenarioOf(point)),
     warnings: [...scenarioWarnings(base), ...importGaps(base, model)],
     horizon,
     warmUp,

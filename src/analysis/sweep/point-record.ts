@@ -12,6 +12,7 @@ import { sloValues } from "../../metrics/definitions/service/slo-values.ts";
 import type { Slo } from "../../metrics/definitions/service/thresholds.ts";
 import { unavailabilities } from "../../metrics/definitions/service/unavailability.ts";
 import { causeWarnings } from "../../metrics/estimates/cause-warnings.ts";
+import { causesOf, type ServiceCause } from "../../metrics/estimates/causes.ts";
 import { estimateService } from "../../metrics/estimates/estimate.ts";
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import {
@@ -20,6 +21,7 @@ import {
   unseenFinding,
 } from "../../metrics/estimates/unseen-warnings.ts";
 import type { GroupMeans } from "../../statistics/sensitivity/noisy-output.ts";
+import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import { rowsOf } from "../../tables/batch-rows.ts";
 import { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
@@ -44,6 +46,8 @@ export interface PointResult {
   readonly unseen?: readonly UnseenFinding[];
   /** The warnings about rebalancers and assumed recoveries. */
   readonly warnings?: readonly Warning[];
+  /** The root causes of every service, whether or not it is reported. */
+  readonly causes?: readonly ServiceCause[];
 }
 
 export interface PointService extends ServiceEstimates {
@@ -144,6 +148,9 @@ export class PointRecord implements PointObservations {
         savings: this.#savings,
         replications: this.#replications,
       }),
+      causes: this.#attributed.flatMap((attributed, service) =>
+        causesOf(this.#model, service, attributed, { confidence, uncertainty: NO_UNCERTAINTY }),
+      ),
       undersampled: numbers.map(recordOf).flatMap(undersampledEffects),
       unseen: services.flatMap((service, i) =>
         hasUnseenFailures(service)

@@ -1,10 +1,11 @@
 /** Builds and validates the models for the design points of a sweep. */
+
 import { slosOf } from "../../metrics/definitions/service/thresholds.ts";
-import type { Model } from "../../model/model.ts";
 import { compileFixed, parseScenario, type Resolved, ScenarioError } from "../../scenario/index.ts";
 import { parsePath, pathText, valueAt } from "../../scenario/paths.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
+import { InputDifferences, type VaryingInput } from "../study/design-inputs.ts";
 import { candidateOf, isLongRun, type SweepCandidate } from "./candidates.ts";
 import { type DesignMatrix, overridesOfPoint, pointText } from "./design.ts";
 import { isRange, type Parameter, quantityOf, type Value } from "./parameter.ts";
@@ -71,34 +72,37 @@ export function withoutBaselineValues(
 }
 
 /**
- * Returns a function that compiles the model of a design point. Models are not cached, because together they
- * may not fit in memory.
+ * Returns a function that reads the scenario of a design point. Scenarios are not cached, because together
+ * they may not fit in memory.
  */
-export function modelsOf(
+export function scenariosOf(
   base: Resolved,
   parameters: readonly Parameter[],
   { points }: DesignMatrix,
-): (point: number) => Model {
+): (point: number) => Resolved {
   const { source, files, overrides, variant } = base;
   return (point) => {
     const changes = { ...overrides, ...overridesOfPoint(parameters, points[point]) };
-    return compileFixed(parseScenario(source.text, source.fileName, changes, files, variant));
+    return parseScenario(source.text, source.fileName, changes, files, variant);
   };
 }
 
 /**
- * Compiles every design point once and returns their summaries. If any are invalid, throws a single
- * UsageError with their parameter values and problems.
+ * Compiles every design point once, and returns their summaries and the inputs in which they differ. If any
+ * are invalid, throws a single UsageError with their parameter values and problems.
  */
 export function checkPoints(
   parameters: readonly Parameter[],
   { points }: DesignMatrix,
-  modelOf: (point: number) => Model,
-): SweepCandidate[] {
+  scenarioOf: (point: number) => Resolved,
+): { candidates: SweepCandidate[]; inputs: VaryingInput[] } {
+  const varied = new InputDifferences();
   const messages = new Map<string, number[]>();
   const candidates = points.flatMap((_, number) => {
     try {
-      return [candidateOf(modelOf(number))];
+      const scenario = scenarioOf(number);
+      varied.add(scenario.values);
+      return [candidateOf(compileFixed(scenario))];
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       const message = error.problems
@@ -108,7 +112,7 @@ export function checkPoints(
       return [];
     }
   });
-  if (messages.size === 0) return candidates;
+  if (messages.size === 0) return { candidates, inputs: varied.varying() };
   const reports = [...messages].slice(0, MESSAGES_MAX).map(([message, [first, ...others]]) => {
     const subject = others.length === 0 ? "is" : `and ${others.length} more are`;
     return `design ${first} (${pointText(parameters, points[first])}) ${subject} invalid:\n${message}`;

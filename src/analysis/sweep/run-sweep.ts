@@ -15,6 +15,7 @@ import { writeRows } from "../../storage/write-rows.ts";
 import { SENSITIVITY } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import { type DesignWork, planFor, simulateDesigns } from "../designs/simulate.ts";
+import { writeStudyTables } from "../study/tables.ts";
 import { learnBranchPlans, type PointRunner, pointRunner } from "./branches.ts";
 import { type WatchedService, watchedNames, watchedServices } from "./candidates.ts";
 import { sweepManifest } from "./manifest.ts";
@@ -22,8 +23,8 @@ import {
   hasSweepResult,
   type OverloadedPoints,
   type Sweep,
-  type SweepOptions,
   type SweepOutcome,
+  type SweepSetup,
 } from "./outcome.ts";
 import { overloadedCheapest, overloadedPoints } from "./overloaded.ts";
 import { PointRecord, type PointResult } from "./point-record.ts";
@@ -32,6 +33,7 @@ import { createSelector } from "./selection.ts";
 import type { SelectorInput, SweepChoice } from "./selector.ts";
 import { type Sensitivity, sensitivityOf } from "./sensitivity.ts";
 import { SURVEY_DURATION_RATIO, simulatePoints, simulateShard } from "./simulate-points.ts";
+import { studyRows } from "./study-rows.ts";
 import { type SimulatedPoint, sweepRows, sweepTable } from "./tables.ts";
 import { withUnseenDoubts } from "./unseen-doubts.ts";
 
@@ -44,7 +46,7 @@ const REPLICATIONS_WITH_BRANCHES = 30;
 /** The default maximum number of replications per design point for `--select`. */
 const SELECTED_MAX = 10_000;
 
-type RequestedOptions = Omit<SweepOptions, "replications"> & { readonly replications?: number };
+type RequestedOptions = Omit<SweepSetup, "replications"> & { readonly replications?: number };
 
 /**
  * Simulates all design points and writes the results folder. The tables are byte-identical for any number of
@@ -156,7 +158,7 @@ interface SweepSampling {
   /** The plans of the design points that had a pilot. The list is empty for plain Monte Carlo. */
   readonly learned: readonly BranchPlan[];
   readonly runnerOf: PointRunner;
-  readonly options: SweepOptions;
+  readonly options: SweepSetup;
 }
 
 /**
@@ -189,14 +191,14 @@ function simulateAll(
   watched: readonly (readonly WatchedService[])[],
   sweep: Sweep,
   runnerOf: PointRunner,
-  options: SweepOptions,
+  options: SweepSetup,
 ): Promise<PointResult[]> {
   const onProgress = progressReporter(watched.length * options.replications, options);
   return simulatePoints(watched, sweep.modelOf, { ...options, runnerOf, onProgress });
 }
 
 /** Returns a callback that reports progress toward a total of `of` replications, timed from this call. */
-function progressReporter(of: number, { onProgress }: SweepOptions): (done: number) => void {
+function progressReporter(of: number, { onProgress }: SweepSetup): (done: number) => void {
   const start = performance.now();
   return (done) => onProgress?.({ phase: "run", done, of, elapsed: secondsSince(start) });
 }
@@ -256,7 +258,7 @@ function sensitivitiesOf(
   points: readonly SimulatedPoint[],
   services: readonly string[],
   { design, parameters }: Sweep,
-  { replications, confidence, seed }: SweepOptions,
+  { replications, confidence, seed }: SweepSetup,
 ): Sensitivity[] {
   const isComplete = points.map((point) => point.replications === replications);
   return services.flatMap((service) =>
@@ -272,12 +274,12 @@ function sensitivitiesOf(
   );
 }
 
-/** Writes the sweep and sensitivity tables, and returns the number of rows in each file. */
+/** Writes the tables, and returns the number of rows in each file. */
 async function writeTables(
-  { parameters, scenario, horizon, warmUp }: Sweep,
+  { parameters, inputs, scenario, horizon, warmUp }: Sweep,
   points: readonly SimulatedPoint[],
   sensitivities: readonly Sensitivity[],
-  { folder, seed, version }: SweepOptions,
+  { folder, seed, version }: SweepSetup,
 ): Promise<Record<string, number>> {
   const metadata = {
     scenario: scenario.name,
@@ -290,5 +292,6 @@ async function writeTables(
   const table = sweepTable(parameters, points);
   const written = await writeRows(join(folder, table.file), table, sweepRows(parameters, points), metadata);
   await writeRows(join(folder, SENSITIVITY.file), SENSITIVITY, sensitivities, metadata);
-  return { [table.file]: written.rows, [SENSITIVITY.file]: sensitivities.length };
+  const counts = await writeStudyTables(folder, studyRows(inputs, points), metadata);
+  return { [table.file]: written.rows, [SENSITIVITY.file]: sensitivities.length, ...counts };
 }

@@ -30,6 +30,12 @@ export interface SimulatedPoint extends PointResult {
   readonly candidate: SweepCandidate;
 }
 
+export const POINT: Column = {
+  name: "point",
+  type: "uint32",
+  description: "Number of the design, starting at 0.",
+};
+
 /** The service metrics that the sweep table includes. Columns measured in seconds get the suffix `_s`. */
 const METRICS = labeledMetrics(SERVICE_METRICS, "beside").map(withColumn);
 
@@ -63,7 +69,7 @@ export function sweepTable(parameters: readonly Parameter[], points: readonly Si
     file: SWEEP_FILE,
     description: "One service in one design of a sweep: the parameter values and the estimates.",
     columns: [
-      { name: "point", type: "uint32", description: "Number of the design, starting at 0." },
+      POINT,
       SERVICE,
       ...parameters.flatMap((parameter, i) => parameterColumns(parameter, i, unitOf(points, i))),
       ...RESULT_COLUMNS,

@@ -20,8 +20,9 @@ export async function runBatchAndReport(
   skipped: readonly SkippedEntry[] = [],
 ): Promise<void> {
   const { executeBatch } = await import("../../analysis/batch/run-batch.ts");
+  const { omittedInputsText } = await import("../../analysis/study/designs-table.ts");
   const interrupt = onInterrupt(options);
-  const { runs, isPublished } = await withProgress(options.quiet, (show) =>
+  const { runs, isPublished, designs } = await withProgress(options.quiet, (show) =>
     executeBatch(members, {
       folder,
       resumes: options.resumes,
@@ -33,6 +34,7 @@ export async function runBatchAndReport(
     process.stdout.write(await formatBatch(members, runs, { folder, isPublished, skipped }, options));
   if (isPublished) {
     noteOtherRuns(folder, members);
+    if (designs?.omitted) printNote(omittedInputsText(designs.omitted));
     const written = runs.filter(({ result }) => result.run.replications.finished > 0);
     if (options.report) {
       await writeMissingPages(written.map((run) => run.folder));
@@ -74,7 +76,7 @@ async function formatBatch(
   const title = count === 1 ? "1 scenario" : `${count} scenarios${isFew ? " side by side" : ""}`;
   const hints = [
     ...(isFew ? ["Next: quorate compare, with the same files, tests which one is better."] : []),
-    ...(isPublished ? [`Combined tables (metrics.arrow, verdicts.arrow): ${folder}`] : []),
+    ...(isPublished ? [`Combined tables (designs, metrics, causes, verdicts): ${folder}`] : []),
   ];
   const several = { title, finished: runs, differences: [], notRun, folder };
   return render(severalOutput(several, hints, options), options);

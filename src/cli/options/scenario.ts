@@ -42,7 +42,9 @@ export async function settingsOf({
 }: {
   readonly set?: readonly string[];
 }): Promise<Record<string, unknown>> {
-  return set === undefined ? {} : (await import("./parameters.ts")).parseSettings(set);
+  return set === undefined
+    ? {}
+    : (await import("../../analysis/sweep/parse-parameters.ts")).parseSettings(set);
 }
 
 /** Warns on standard error of the `settings` of `--set` that seem misspelled for `resolved`. */

@@ -1,5 +1,7 @@
 /** The structure of run.json for a run, a comparison and a batch, used to write and to read the file. */
+
 import { z } from "zod";
+import { BATCH_MEMBER_FOLDER } from "../../storage/folder/variant-folder.ts";
 import { currentProvenance, type Provenance } from "../../storage/provenance.ts";
 import type { WarningCode } from "../../warnings/catalog.ts";
 import type { Warning } from "../../warnings/warning.ts";
@@ -190,12 +192,6 @@ export const COMPARISON = z.object({
   confidence: z.number().gt(0).lt(1),
 });
 
-/**
- * The results folder of one scenario of a batch, relative to the batch folder. It is a subfolder, or a
- * sibling if several files were run without `--out`.
- */
-export const BATCH_MEMBER_FOLDER = z.string().regex(/^(\.\.\/)?[\p{L}\p{N}_-][\p{L}\p{N}._-]*$/u);
-
 export const BATCH = z.object({
   version: z.number(),
   quorate: z.string(),
@@ -205,7 +201,7 @@ export const BATCH = z.object({
   /** The scenarios that have results, in the order in which they were run. */
   scenarios: z.array(
     SCENARIO.extend({
-      folder: BATCH_MEMBER_FOLDER,
+      folder: z.string().regex(BATCH_MEMBER_FOLDER),
       seed: z.string(),
       horizon_s: z.number(),
       warm_up_s: z.number(),

@@ -10,10 +10,16 @@ import { RULE_METRICS } from "../definitions/rule.ts";
 import { SERVICE_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
 import { DOWNTIME_SHARES } from "../definitions/service/shares.ts";
 import { SET_METRICS } from "../definitions/service-set.ts";
-import type { Estimates } from "./result.ts";
+import type { Estimates, ServiceEstimates, ServiceResult } from "./result.ts";
 
 /** A row of metrics.arrow. Missing numbers are non-finite here, and null in the file and in JSON. */
 export type MetricRow = RowOf<typeof METRICS>;
+
+/** The estimates of a run, or those that a design of a sweep has. */
+type MetricSources = Partial<Pick<Estimates, "sets" | "platform" | "rules" | "cost">> & {
+  readonly services: readonly (ServiceEstimates &
+    Partial<Pick<ServiceResult, "shares" | "costOfDowntime">>)[];
+};
 
 /**
  * Returns the rows of metrics.arrow: first for services, then for sets of identical services, and then for
@@ -21,7 +27,7 @@ export type MetricRow = RowOf<typeof METRICS>;
  * `subject` column.
  */
 export function metricRows(
-  { services, sets, platform, rules, cost: costs }: Estimates,
+  { services, sets = [], platform = {}, rules = [], cost: costs = {} }: MetricSources,
   { name: variant, cost }: { readonly name: string; readonly cost?: Pick<Cost, "currency" | "items"> },
 ): MetricRow[] {
   const row = (subject: string, metric: string, unit: string, value: Interval): MetricRow => ({
@@ -56,7 +62,7 @@ export function metricRows(
     ...services.flatMap(({ name, metrics, shares, each: families }) => [
       ...rows(name, SERVICE_METRICS, metrics),
       ...Object.entries(DOWNTIME_SHARES).flatMap(([family, { unit }]) =>
-        familyRows(name, family, unit, shares[family as keyof typeof shares]),
+        familyRows(name, family, unit, shares?.[family as keyof typeof shares] ?? []),
       ),
       ...Object.entries(SERVICE_FAMILIES).flatMap(([family, { unit }]) =>
         familyRows(name, family, unit, families[family as keyof typeof families]),

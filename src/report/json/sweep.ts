@@ -27,12 +27,20 @@ export function sweepJson(outcome: SweepOutcome): Record<string, unknown> {
   };
 }
 
+export interface SweepConclusion {
+  /** The number of the recommended design, or null if none qualifies. */
+  readonly design: number | null;
+  readonly decided: boolean;
+  readonly confidence: number | null;
+  readonly sentences: readonly string[];
+}
+
 /**
  * Returns which design a sweep recommends. If the sweep ran a statistical selection, `design` is the winner.
  * Otherwise `design` is the cheapest one that meets every SLO, and `confidence` is null. With neither a
  * selection nor an SLO, the function returns null.
  */
-function conclusionOf(data: SweepData): Record<string, unknown> | null {
+export function conclusionOf(data: SweepData): SweepConclusion | null {
   const { selection } = data.run;
   if (selection === undefined && !data.designs.some(hasSlo)) return null;
   const { design, goal, sentences } = answerOf(data);

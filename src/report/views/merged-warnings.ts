@@ -101,7 +101,9 @@ export function mergedWarning(
 
 function differenceText(first: Warning, others: readonly Warning[]): string {
   if (others.every(({ message }) => message === first.message)) return "at another place";
-  const parts = [...new Set(others.flatMap((warning) => warning.parts))];
+  const all = [...new Set(others.flatMap((warning) => warning.parts))];
+  const added = all.filter((part) => !first.parts.includes(part));
+  const parts = added.length > 0 ? added : all;
   const hasSameParts =
     parts.length === 0 || others.every((each) => String(each.parts) === String(first.parts));
   return hasSameParts ? "with other figures" : `for ${nameList(parts, PARTS_MAX, " and ")}`;
@@ -121,10 +123,23 @@ function scenarioList(found: readonly WarningOccurrence[], all: readonly WarnedS
   const names = new Set(found.map(({ scenario }) => scenario.name));
   const others = all.map(({ name }) => name).filter((name) => !names.has(name));
   if (others.length === 0) return "all";
-  const [listed, excepted] = [listOf([...names]), `all but ${listOf(others)}`];
+  const [listed, excepted] = [shortestList([...names], others), `all but ${listOf(others)}`];
   return names.size > SEPARATE_MAX && others.length <= SEPARATE_MAX && excepted.length < listed.length
     ? excepted
     : listed;
+}
+
+/** Lists `names`, and writes `kubevirt-*` for several with a beginning that none of the `others` has. */
+function shortestList(names: readonly string[], others: readonly string[]): string {
+  const stemOf = (name: string): string =>
+    [...name.matchAll(/[-_]/g)]
+      .map(({ index }) => name.slice(0, index + 1))
+      .find((stem) => !others.some((other) => other.startsWith(stem))) ?? name;
+  const stems = grouped(names, stemOf).flatMap(([stem, found]) => (found.length > 1 ? `${stem}*` : found));
+  const [whole, starred] = [listOf(names), stems.join(", ")];
+  return names.length > SEPARATE_MAX && stems.length < names.length && starred.length < whole.length
+    ? starred
+    : whole;
 }
 
 /** Lists all names. Paths are not shortened, because `nameList` would drop their folders. */

@@ -1,7 +1,7 @@
 /** Marks the values of a scenario whose paths cannot be set. */
 
 import { parse } from "yaml";
-import { type KeyPath, parsePath, pathText, valueAt } from "../paths.ts";
+import { parsePath, pathText, valueAt } from "../paths.ts";
 import type { ExplainedValue } from "../schema/config-node.ts";
 import { type Resolved, readWithOverrides } from "./load.ts";
 import { ScenarioError } from "./problems.ts";
@@ -32,12 +32,14 @@ export function markedValues(resolved: Resolved): MarkedValue[] {
       return { ...row, fixed: true, ...(key && { setWith: pathText([section, name, key]) }) };
     }
     const isConditional = resolved.legacy !== undefined || (section === "services" && inner === "failover");
-    return isInternal(path) || (isConditional && isRefused(row)) ? { ...row, fixed: true } : row;
+    return isInternalPath(row.path) || (isConditional && isRefused(row)) ? { ...row, fixed: true } : row;
   });
 }
 
 /** Returns whether `path` leads to a parameter of the engine, which the platform's options determine. */
-function isInternal([section, , inner, next]: KeyPath): boolean {
+export function isInternalPath(path: string): boolean {
+  if (!path.includes(".policies.")) return false;
+  const [section, , inner, next] = parsePath(path);
   return section === "clusters" && (inner === "policies" || (inner === "storage" && next === "policies"));
 }
 

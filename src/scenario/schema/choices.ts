@@ -136,6 +136,25 @@ export function choiceOf(choices: Choices): Type<SelectedChoice> {
   };
 }
 
+/** The name that selects the rebalancer of whichever platform a cluster has. */
+export const NATIVE = "native";
+
+/** Returns the schema type of a cluster's `rebalancing` key. */
+export function rebalancingOn({ name, rebalancing }: Platform): Type<SelectedChoice> {
+  const type = choiceOf(rebalancing);
+  const own = Object.keys(rebalancing).find((choice) => choice !== "none");
+  return {
+    words: own === undefined ? type.words : `${type.words}, ${NATIVE}`,
+    schema: own === undefined ? type.schema : { anyOf: [type.schema, { const: NATIVE }] },
+    read: (node) => {
+      if (node.value !== NATIVE) return type.read(node);
+      if (own === undefined)
+        throw new InvalidValueError(`the platform ${name} has no rebalancer; write none`);
+      return type.read(node.withValue(own));
+    },
+  };
+}
+
 /**
  * Returns recovery policies under which recovery takes the time that the user measured (`takes`), counted
  * from the host failure. If operators restart the instances, that time is used as their response time.

@@ -5,7 +5,7 @@ import { kubernetes } from "../../catalog/platforms/kubernetes.ts";
 import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { asMap, isMap, type RawMap } from "../paths.ts";
-import { choiceOf, platformType } from "./choices.ts";
+import { choiceOf, platformType, rebalancingOn } from "./choices.ts";
 import { type ClusterPolicies, clusterPolicies } from "./cluster-policies.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { hostsOn } from "./hosts.ts";
@@ -114,7 +114,10 @@ const keysOn = (platform: Platform) => ({
     "maximum overcommit ratios: `overcommit: {cpu: 4, memory: 1}`",
   ),
   recovery: setting(choiceOf(platform.recovery), "HA policy that restarts instances after a host failure"),
-  rebalancing: setting(choiceOf(platform.rebalancing), "automatic load balancing, such as DRS"),
+  rebalancing: setting(
+    rebalancingOn(platform),
+    "automatic load balancing, such as DRS; `native` selects the platform's own",
+  ),
   storage: setting(
     storageOn(platform.storage),
     "an array's name; `mirrored` arrays; a distributed datastore; `shared` (never fails); `local` (ties instances to their host); or `empty` (ephemeral)",

@@ -6,6 +6,7 @@ import { entryExists, isFolder, makeFolders, removeIfEmpty } from "../folder/ent
 import { damaged, onDisk, ResultsError } from "../results-error.ts";
 import { openTable } from "../table-migrations.ts";
 import type { TableSource } from "../table-source.ts";
+import { openCombined } from "./combined-table.ts";
 import { CsvExport } from "./csv.ts";
 import type { ExportFormat } from "./formats.ts";
 import { JsonExport } from "./json.ts";
@@ -44,7 +45,9 @@ export async function exportTables(
   tables: readonly RunTable[],
   { format, folder, signal, onProgress }: ExportOptions,
 ): Promise<ExportedTable[]> {
-  const checks = tables.map(({ path }) => watchForReplacement(dirname(path)));
+  const checks = tables
+    .flatMap((table) => table.parts ?? table)
+    .map(({ path }) => watchForReplacement(dirname(path)));
   const createdFolders: string[] = [];
   const files: AtomicFile[] = [];
   const exported: ExportedTable[] = [];
@@ -86,7 +89,7 @@ async function exportTable(
   file: AtomicFile,
   { format, signal, onProgress }: ExportOptions,
 ): Promise<number> {
-  const source = await openTable(table.path, table.run);
+  const source = await (table.parts ? openCombined(table.parts) : openTable(table.path, table.run));
   let rows = 0;
   try {
     const target = new EXPORTS[format](source, file);

@@ -1,10 +1,12 @@
 import { join } from "node:path";
 import { z } from "zod";
+import { grouped } from "../../text/format/grouped.ts";
 import { runsBelow } from "../folder/batch-files.ts";
 import { checksumsIn, variantsAmong, verifiedPath, verifiedVariantFolder } from "../folder/checksums.ts";
 import { entryExists } from "../folder/entries.ts";
 import { runSubfolders } from "../folder/runs.ts";
 import { storedCommand } from "../folder/stored-command.ts";
+import { BATCH_MEMBER_FOLDER } from "../folder/variant-folder.ts";
 import { PROVENANCE, readableProvenance } from "../provenance.ts";
 import { readJson } from "../read-json.ts";
 import { ResultsError } from "../results-error.ts";
@@ -25,6 +27,8 @@ export interface RunTable {
    * formats. Undefined for the tables of a comparison, a sweep or a contingency analysis.
    */
   readonly run?: RunSize;
+  /** The tables of the nested runs, if this one combines them. `path` is then that of the first. */
+  readonly parts?: readonly RunTable[];
 }
 
 const COUNTS = z.looseObject({
@@ -43,35 +47,71 @@ const RUN_SIZE = z
 
 const EXTENSION = ".arrow";
 
+/** The folders of a batch's scenarios. Their pattern keeps them inside the batch folder, or beside it. */
+const MEMBERS = z.object({ scenarios: z.array(z.object({ folder: z.string().regex(BATCH_MEMBER_FOLDER) })) });
+
+/** A table whose checksum has not been verified yet. */
+type ListedTable = Omit<RunTable, "path" | "parts"> & { readonly runFolder: string; readonly file: string };
+
 /**
  * Lists the tables in a results folder and in its nested runs (variants of a comparison, or scenarios of a
- * batch), restricted to `names` if given. Throws a ResultsError if the folder has no complete result, a
- * selected table was modified, or a name matches no table.
+ * batch), restricted to `names` if given. A table that only the nested runs have is also listed as their
+ * combination. Throws a ResultsError if the folder has no complete result, a selected table was modified, or
+ * a name matches no table.
  */
 export function tablesOfRun(folder: string, names?: readonly string[]): RunTable[] {
-  const available = runsIn(folder).flatMap(([variant, runFolder]) => {
-    const path = verifiedPath(runFolder, RUN_FILE);
-    const { tables, quorate = "", format, ...manifest } = readJson(path, COUNTS);
-    readableProvenance({ quorate, format }, path);
-    const run = RUN_SIZE.safeParse(manifest).data;
-    return [...checksumsIn(runFolder).keys()]
-      .filter((file) => file.endsWith(EXTENSION) && !file.includes("/"))
-      .map((file) => ({
-        name: file.slice(0, -EXTENSION.length),
-        variant,
-        runFolder,
-        file,
-        rows: tables?.[file],
-        run,
-      }));
-  });
-  const known = [...new Set(available.map(({ name }) => name))].sort();
+  const available = runsIn(folder).flatMap(([variant, runFolder]) => tablesIn(runFolder, variant));
+  const own = new Set(available.filter(({ variant }) => variant === "").map(({ name }) => name));
+  const nested = designsIn(folder)
+    .flatMap((runFolder) => tablesIn(runFolder, ""))
+    .filter(({ name }) => !own.has(name));
+  const known = [...new Set([...available, ...nested].map(({ name }) => name))].sort();
   const unknown = names?.find((name) => !known.includes(name));
   if (unknown !== undefined)
     throw new ResultsError(`unknown table ${JSON.stringify(unknown)}; available tables: ${known.join(", ")}`);
-  return available
-    .filter(({ name }) => names?.includes(name) ?? true)
-    .map(({ runFolder, file, ...table }) => ({ ...table, path: verifiedPath(runFolder, file) }));
+  const paths = new Map<string, string>();
+  const selected = (tables: readonly ListedTable[]): RunTable[] =>
+    tables
+      .filter(({ name }) => names?.includes(name) ?? true)
+      .map(({ runFolder, file, ...table }) => {
+        const key = join(runFolder, file);
+        if (!paths.has(key)) paths.set(key, verifiedPath(runFolder, file));
+        return { ...table, path: paths.get(key)! };
+      });
+  const combined = grouped(selected(nested), ({ name }) => name).map(([name, parts]) => ({
+    name,
+    variant: "",
+    path: parts[0].path,
+    parts,
+  }));
+  return [...selected(available), ...combined];
+}
+
+function tablesIn(runFolder: string, variant: string): ListedTable[] {
+  const path = verifiedPath(runFolder, RUN_FILE);
+  const { tables, quorate = "", format, ...manifest } = readJson(path, COUNTS);
+  readableProvenance({ quorate, format }, path);
+  const run = RUN_SIZE.safeParse(manifest).data;
+  return [...checksumsIn(runFolder).keys()]
+    .filter((file) => file.endsWith(EXTENSION) && !file.includes("/"))
+    .map((file) => ({
+      name: file.slice(0, -EXTENSION.length),
+      variant,
+      runFolder,
+      file,
+      rows: tables?.[file],
+      run,
+    }));
+}
+
+/** Returns the run folders of a batch or a comparison, without other runs that share its folder. */
+function designsIn(folder: string): string[] {
+  const command = storedCommand(folder);
+  if (command === "compare") return runsIn(folder).flatMap(([variant, path]) => (variant === "" ? [] : path));
+  if (command !== "batch") return [];
+  return readJson(verifiedPath(folder, RUN_FILE), MEMBERS)
+    .scenarios.map((scenario) => join(folder, scenario.folder))
+    .filter((path) => entryExists(join(path, RUN_FILE)));
 }
 
 function runsIn(folder: string): [variant: string, folder: string][] {

@@ -4,7 +4,7 @@
  */
 import { readdirSync, renameSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
-import { BATCH_METRICS, VERDICTS } from "../../tables/tables.ts";
+import { BATCH_METRICS, CAUSES, DESIGNS, VERDICTS } from "../../tables/tables.ts";
 import { syncFolder } from "../atomic-file.ts";
 import { EXPORT_FORMATS } from "../export/formats.ts";
 import { onDisk } from "../results-error.ts";
@@ -12,7 +12,7 @@ import { CHECKSUMS_FILE, REPORT_FILE, REQUEST_FILE, RUN_FILE, TABLE_FILES } from
 import { entryExists, isFolder, removeIfEmpty, textOfFile } from "./entries.ts";
 import { occupiedMessage, storedCommand } from "./stored-command.ts";
 
-const COMBINED_TABLES = [BATCH_METRICS.file, VERDICTS.file];
+const COMBINED_TABLES = [BATCH_METRICS.file, VERDICTS.file, DESIGNS.file, CAUSES.file];
 
 /** The files of a batch, in the order in which they are published. run.json marks it as complete. */
 const BATCH_FILES = [CHECKSUMS_FILE, REQUEST_FILE, ...COMBINED_TABLES, RUN_FILE];
@@ -57,7 +57,7 @@ function removeExports(folder: string): void {
     const remove = (from: string, tables: readonly string[]): void => {
       for (const table of tables) rmSync(join(from, table.replace(/arrow$/, format)), { force: true });
     };
-    remove(exported, COMBINED_TABLES);
+    remove(exported, TABLE_FILES);
     for (const name of readdirSync(exported)) {
       const path = join(exported, name);
       if (!isFolder(path) || storedCommand(join(folder, name)) !== "run") continue;

@@ -11,3 +11,9 @@ export function variantFolder(name: string): string {
   const safeName = fileName(name);
   return RESERVED_NAMES.includes(safeName.toLowerCase()) ? `${safeName}_` : safeName;
 }
+
+/**
+ * The results folder of one scenario of a batch, relative to the batch folder. It is a subfolder, or a
+ * sibling if several files were run without `--out`.
+ */
+export const BATCH_MEMBER_FOLDER = /^(\.\.\/)?[\p{L}\p{N}_-][\p{L}\p{N}._-]*$/u;

@@ -1,6 +1,6 @@
 /** Defines the tables of a batch, which combine the results of its scenarios. */
 import { defineTable } from "../table.ts";
-import { boundColumns, METHOD, SERVICE } from "./columns.ts";
+import { boundColumns, METHOD, SERVICE, VARIANT } from "./columns.ts";
 import { METRICS } from "./metrics.ts";
 
 const SCENARIO = {
@@ -44,5 +44,6 @@ export const VERDICTS = defineTable({
     { name: "confidence", type: "float64", description: "Confidence level, from 0 to 1." },
     { name: "replications", type: "uint32", description: "Number of replications." },
     { ...METHOD, nullable: true, description: "Statistical method; null without an estimate." },
+    VARIANT,
   ],
 });

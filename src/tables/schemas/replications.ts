@@ -12,7 +12,8 @@ export const DEGRADED_TIME = {
 export const REPLICATIONS = defineTable({
   name: "replications",
   file: "replications.arrow",
-  description: "The downtime of one service in one replication.",
+  description:
+    "The estimate of one service's downtime from one replication. With importance sampling, a row is a weighted mean and not a simulated year.",
   columns: [
     VARIANT,
     REPLICATION,
@@ -27,7 +28,8 @@ export const REPLICATIONS = defineTable({
       name: "downtime_s",
       type: "float64",
       unit: "s",
-      description: "Weighted downtime within the observed time.",
+      description:
+        "Weighted downtime within the observed time. Average it, but take quantiles and breach chances from years.arrow: with importance sampling, this is not the downtime of one year.",
     },
     {
       name: "outages",

@@ -62,7 +62,7 @@ test("the columns of the tables do not change without a new format number", () =
     10: "7826c260",
     11: "c96ee06d",
     12: "3923ec39",
-    13: "5b033f42",
+    13: "887cf7c6",
   };
   expect(hashOf(layout)).toBe(layouts[STORED_FORMAT]);
 });

@@ -14,6 +14,7 @@ import {
 import type { Interval } from "../../../statistics/interval.ts";
 import { Periods } from "../../../statistics/periods.ts";
 import { wilsonInterval } from "../../../statistics/proportion.ts";
+import { interpolatedQuantile } from "../../../statistics/quantile-interval.ts";
 import {
   NO_UNCERTAINTY,
   type ParameterUncertainty,
@@ -40,6 +41,8 @@ export interface PeriodEstimators {
   readonly upTo: (downtime: number) => Interval | undefined;
   /** Estimates the downtime, in seconds, that a period exceeds with probability `chance`. */
   readonly exceededBy: (chance: number) => Interval | undefined;
+  /** Returns the estimate of `exceededBy(1 - share)`, without the cost of its interval. */
+  readonly quantileAt: (share: number) => number | undefined;
   /**
    * Estimates the share of periods in which no outage longer than `duration` seconds starts. If `downtime` is
    * given, the outages that start in the period must also total at most that many seconds.
@@ -82,10 +85,13 @@ export function yearsOf(
     const counted = clusteredQuantileInterval(yearly.values(), yearly.years, 1 - chance, confidence);
     return { ...counted, lower: Math.max(0, counted.lower), upper: Math.min(YEAR, counted.upper) };
   };
+  const exceededBy = (chance: number): Interval | undefined =>
+    both(years.exceededBy(chance), quantile(chance));
   return {
     downtimes: years.downtimes,
     upTo: (downtime) => both(years.upTo(downtime), plain.upTo(downtime)),
-    exceededBy: (chance) => both(years.exceededBy(chance), quantile(chance)),
+    exceededBy,
+    quantileAt: (share) => exceededBy(1 - share)?.estimate,
     withoutOutageOver: (...limits) =>
       both(years.withoutOutageOver(...limits), plain.withoutOutageOver(...limits)),
     unforced: {
@@ -112,16 +118,19 @@ export function replicationsUpTo(
 function observedYears({ yearly, outages }: ServiceAccumulator, confidence: number): PeriodEstimators {
   const { years } = yearly;
   const downtimes = yearly.values();
+  let sorted: Float64Array | undefined;
+  // A quantile needs a sample in which at least one year is expected to exceed it.
+  const isSeen = (chance: number): boolean => downtimes.length * chance >= 1 - 1e-9;
   return {
     downtimes: () => downtimes,
     upTo: (downtime) =>
       clusteredProportionInterval(countsUpTo(downtimes, years, downtime), years, confidence),
     exceededBy: (chance) =>
-      // Give no estimate unless the sample is large enough that at least one period is expected to exceed the
-      // quantile.
-      downtimes.length * chance < 1
-        ? undefined
-        : clusteredQuantileInterval(downtimes, years, 1 - chance, confidence),
+      isSeen(chance) ? clusteredQuantileInterval(downtimes, years, 1 - chance, confidence) : undefined,
+    quantileAt: (share) => {
+      sorted ??= downtimes.toSorted();
+      return isSeen(1 - share) ? interpolatedQuantile(sorted, share) : undefined;
+    },
     withoutOutageOver: (duration, downtime) => {
       if (outages.replications === 0) return undefined;
       const without = countsUpTo(
@@ -157,6 +166,7 @@ function synthesizedPeriods(
       ),
     upTo: (downtime) => ifAnyData(() => downtimes.upTo(downtime, confidence)),
     exceededBy: (chance) => ifAnyData(() => downtimes.quantile(1 - chance, confidence)),
+    quantileAt: (share) => ifAnyData(() => downtimes.levelOf(share)),
     withoutOutageOver: (duration, downtime) =>
       ifAnyData(() => periodsOf(limitOutages(duration, downtime)).upTo(downtime ?? 0, confidence)),
   };

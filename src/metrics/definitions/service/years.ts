@@ -64,7 +64,7 @@ export const OBJECTIVE_TOLERANCE = 1e-12;
  * `isJudged` says that a verdict rests on the share.
  */
 export function compliantYearShare(
-  { accumulator, years: all }: ServiceSource,
+  { accumulator, years: all }: Pick<ServiceSource, "accumulator" | "years">,
   { availability = 0, longest = Infinity }: Omit<YearObjective, "years">,
   isJudged = false,
 ): Interval | undefined {

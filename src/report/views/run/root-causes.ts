@@ -56,7 +56,7 @@ export function rootCausesTable(result: Result, shown: readonly ServiceResult[],
       ({ risk: { cost_per_year: estimate, cost_lower: lower, cost_upper: upper } }) =>
         estimate > 0 && roughEstimate({ estimate, lower, upper }, money(result.run.cost?.currency ?? "")),
     ],
-    [{ title: "also takes down", isOptional: true }, (row) => otherServices(row, shown)],
+    [{ title: "also down", isOptional: true }, (row) => otherServices(row, shown)],
   ]);
   const isSplit = rows.some((row) => briefDowntime(row) > 0);
   return withNote(causes, isSplit && quiet(BRIEF_NOTE));

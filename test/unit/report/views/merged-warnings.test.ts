@@ -39,11 +39,21 @@ test("names every scenario that a warning applies to, in the shortest form", () 
   expect(linesIn(() => true)[0]).toMatch(/^In all: /);
 });
 
+test("abbreviates the scenarios whose names begin alike, if all of those have the warning", () => {
+  const names = ["a", "b"].flatMap((x) =>
+    ["r2", "r3"].flatMap((y) => ["on", "off"].map((z) => `${x}-${y}-${z}`)),
+  );
+  const runs = names.map((name, i) => ({
+    run: { scenario: { name }, diagnostics: i % 7 === 0 || i > 3 ? [unused("lab")] : [] },
+  }));
+  expect(warningLines(runs as unknown as Result[])[0].text).toMatch(/^In a-r2-on, b-\*: /);
+});
+
 test("prints a warning once although its figures and services differ, and keeps each of them", () => {
   const lines = linesOf(times(8, (i) => [few(i < 8 ? "shop" : "c++ (api)", i < 5 ? 3 : 7)]));
   expect(lines).toEqual([
     "In s1 to s4: shop: Fewer than ten replications had an outage (3 of 20), so the estimates are unreliable. " +
-      "Run more replications. The same holds in s5 to s8, for shop and c++ (api).",
+      "Run more replications. The same holds in s5 to s8, for c++ (api).",
   ]);
 });
 

@@ -1,5 +1,7 @@
 /** Parses the values of `--set`, `PATH=V1,V2,...` or `PATH=LOW..HIGH`, into the parameters of a sweep. */
 import { isScalar, parseDocument } from "yaml";
+import { parsePath, pathText } from "../../scenario/paths.ts";
+import { UsageError } from "../../usage-error.ts";
 import {
   type Parameter,
   type ParameterRange,
@@ -7,9 +9,7 @@ import {
   quantityOf,
   type Scalar,
   type Value,
-} from "../../analysis/sweep/parameter.ts";
-import { parsePath, pathText } from "../../scenario/paths.ts";
-import { UsageError } from "../../usage-error.ts";
+} from "./parameter.ts";
 
 /** The top-level scenario keys that a sweep cannot vary, each with the advice for the error message. */
 const NOT_TO_SET: Readonly<Record<string, string>> = {

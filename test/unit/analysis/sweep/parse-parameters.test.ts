@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parseParameters } from "../../../../src/cli/options/parameters.ts";
+import { parseParameters } from "../../../../src/analysis/sweep/parse-parameters.ts";
 import { shortNames } from "../../../../src/report/views/sweep/names.ts";
 import { UsageError } from "../../../../src/usage-error.ts";
 

@@ -1,0 +1,92 @@
+/** Finds the inputs in which the designs of a study differ. A study is a batch, a comparison or a sweep. */
+import type { ExplainedValue } from "../../scenario/index.ts";
+import { isInternalPath } from "../../scenario/load/fixed-values.ts";
+import { quantityOf } from "../sweep/parameter.ts";
+
+/** An input that differs between designs. */
+export interface VaryingInput {
+  readonly path: string;
+  /** The effective value in each design, in scenario syntax. It is undefined where the design lacks it. */
+  readonly values: readonly (string | undefined)[];
+}
+
+/** The keys that only label a scenario. */
+const LABELS = /^(name|title|description)$|\.description$/;
+
+/** Collects the effective values of one design after another, and keeps only their differences. */
+export class InputDifferences {
+  #first: ReadonlyMap<string, string> | undefined;
+  /** For each design, the values in which it differs from the first. */
+  readonly #changes: Map<string, string | undefined>[] = [];
+  /** The paths that any scenario sets, as opposed to the defaults that follow from them. */
+  readonly #written = new Set<string>();
+
+  add(values: readonly ExplainedValue[]): void {
+    const inputs = values.filter(({ path }) => !LABELS.test(path) && !isInternalPath(path));
+    const own = new Map(inputs.map(({ path, value }) => [path, value]));
+    this.#first ??= own;
+    const changes = new Map<string, string | undefined>();
+    for (const { path, value, origin } of inputs) {
+      if (origin === "set by you") this.#written.add(path);
+      if (!isSameValue(value, this.#first.get(path))) changes.set(path, value);
+    }
+    for (const path of this.#first.keys()) if (!own.has(path)) changes.set(path, undefined);
+    this.#changes.push(changes);
+  }
+
+  /**
+   * Returns the inputs that a scenario sets and that differ. A default is included only if nothing else tells
+   * two designs apart, so the defaults of a platform are left out.
+   */
+  varying(): VaryingInput[] {
+    const changed = new Set(this.#changes.flatMap((changes) => [...changes.keys()]));
+    const paths = [...new Set([...(this.#first?.keys() ?? []), ...changed])].filter((path) =>
+      changed.has(path),
+    );
+    const inputs = paths.filter((path) => this.#written.has(path)).map((path) => this.#inputAt(path));
+    let kinds = inputs.reduce(
+      refined,
+      this.#changes.map(() => 0),
+    );
+    for (const path of paths.filter((each) => !this.#written.has(each))) {
+      const count = new Set(kinds).size;
+      if (count === kinds.length) break;
+      const input = this.#inputAt(path);
+      kinds = refined(kinds, input);
+      if (new Set(kinds).size > count) inputs.push(input);
+    }
+    return inputs;
+  }
+
+  #inputAt(path: string): VaryingInput {
+    const values = this.#changes.map((changes) => (changes.has(path) ? changes : this.#first)?.get(path));
+    return { path, values };
+  }
+}
+
+/** Splits the numbered `kinds` of designs further, by their values of an input. */
+function refined(kinds: readonly number[], { values }: VaryingInput): number[] {
+  return levelsOf(values.map((value, design) => `${kinds[design]} ${valueKey(value)}`));
+}
+
+/** Numbers the distinct `keys` in the order of their first appearance. */
+export function levelsOf(keys: readonly string[]): number[] {
+  const levels = new Map<string, number>();
+  return keys.map((key) => {
+    if (!levels.has(key)) levels.set(key, levels.size);
+    return levels.get(key)!;
+  });
+}
+
+function isSameValue(value: string, other: string | undefined): boolean {
+  return value === other || valueKey(value) === valueKey(other);
+}
+
+/** Returns a text that is the same for equal values, such as `60m` and `1h`. */
+export function valueKey(value: string | undefined): string {
+  return JSON.stringify(value === undefined ? null : (quantityIn(value) ?? value));
+}
+
+export function quantityIn(value: string): ReturnType<typeof quantityOf> {
+  return quantityOf(/^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(value) ? Number(value) : value);
+}

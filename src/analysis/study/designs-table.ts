@@ -1,0 +1,67 @@
+/** Builds designs.arrow, whose columns are the inputs that differ between the designs of a study. */
+import type { CellValue } from "../../storage/write-rows.ts";
+import type { Column, Table } from "../../tables/table.ts";
+import { DESIGNS } from "../../tables/tables.ts";
+import { formatCount } from "../../text/format/format.ts";
+import { quantityIn, type VaryingInput } from "./design-inputs.ts";
+
+/** The most inputs that get a column. Unrelated scenarios differ in hundreds. */
+const INPUTS_MAX = 36;
+
+const INT32_MAX = 2 ** 31 - 1;
+
+export interface DesignsTable {
+  readonly table: Table;
+  readonly rows: Record<string, CellValue>[];
+  /** The number of varying inputs that have no column. */
+  readonly omitted: number;
+}
+
+/** `keys` holds the cells that identify each design, for `keyColumns`. At most `most` inputs get a column. */
+export function designsTable(
+  keys: readonly Readonly<Record<string, CellValue>>[],
+  inputs: readonly VaryingInput[],
+  keyColumns: readonly Column[] = DESIGNS.columns,
+  most = INPUTS_MAX,
+): DesignsTable {
+  const coverage = ({ values }: VaryingInput): number => values.filter((value) => value !== undefined).length;
+  const kept = new Set(inputs.toSorted((a, b) => coverage(b) - coverage(a)).slice(0, most));
+  const typed = inputs.filter((input) => kept.has(input)).map(typedColumn);
+  return {
+    table: { ...DESIGNS, columns: [...keyColumns, ...typed.map(({ column }) => column)] },
+    rows: keys.map((key, design) => ({
+      ...key,
+      ...Object.fromEntries(typed.map(({ column, cells }) => [column.name, cells[design]])),
+    })),
+    omitted: inputs.length - kept.size,
+  };
+}
+
+export function omittedInputsText(omitted: number): string {
+  return `The designs differ in ${formatCount(omitted + INPUTS_MAX)} inputs. ${DESIGNS.file} has the ${INPUTS_MAX} that most designs have, and each run's resolved.json has all.`;
+}
+
+/** Gives an input the narrowest type that holds all its values. */
+function typedColumn({ path, values }: VaryingInput): { column: Column; cells: CellValue[] } {
+  const columnOf = (type: Column["type"], form: string): Column => ({
+    name: path,
+    type,
+    nullable: type !== "bool",
+    description: `Value of ${path}${form}; null if the design lacks it.`,
+  });
+  if (values.every((value) => value === "true" || value === "false"))
+    return { column: columnOf("bool", ""), cells: values.map((value) => value === "true") };
+  const present = values.filter((value) => value !== undefined);
+  const [unit, ...otherUnits] = new Set(present.map((value) => quantityIn(value)?.unit));
+  if (unit === undefined || otherUnits.length > 0)
+    return {
+      column: { ...columnOf("name", " in scenario syntax"), dictionary: path },
+      cells: values.map((value) => value ?? null),
+    };
+  const cells = values.map((value) => (value === undefined ? null : quantityIn(value)!.value));
+  const isCount = present.every((value) => /^\d+$/.test(value) && Number(value) <= INT32_MAX);
+  return {
+    column: isCount ? columnOf("int32", "") : { ...columnOf("float64", " in SI units"), unit },
+    cells,
+  };
+}

@@ -1,0 +1,29 @@
+/** Writes the tables that every study has, which join by the column `variant`. */
+import { join } from "node:path";
+import type { ServiceCause } from "../../metrics/estimates/causes.ts";
+import type { MetricRow } from "../../metrics/estimates/metric-rows.ts";
+import { writeRows } from "../../storage/write-rows.ts";
+import { CAUSES, METRICS } from "../../tables/tables.ts";
+import { type DesignsTable, omittedInputsText } from "./designs-table.ts";
+
+export interface StudyRows {
+  readonly designs: DesignsTable;
+  /** Absent for a batch, whose metrics have one more column. */
+  readonly metrics?: Iterable<MetricRow>;
+  readonly causes: Iterable<ServiceCause>;
+}
+
+/** Returns the row count of each table by file name. */
+export async function writeStudyTables(
+  folder: string,
+  { designs: { table, rows, omitted }, metrics, causes }: StudyRows,
+  metadata: Readonly<Record<string, string>>,
+): Promise<Record<string, number>> {
+  const noted = omitted === 0 ? metadata : { ...metadata, note: omittedInputsText(omitted) };
+  const counts: Record<string, number> = {};
+  counts[table.file] = (await writeRows(join(folder, table.file), table, rows, noted)).rows;
+  if (metrics !== undefined)
+    counts[METRICS.file] = (await writeRows(join(folder, METRICS.file), METRICS, metrics, metadata)).rows;
+  counts[CAUSES.file] = (await writeRows(join(folder, CAUSES.file), CAUSES, causes, metadata)).rows;
+  return counts;
+}

@@ -1,0 +1,101 @@
+/**
+ * Reads the table of `sweep --designs`: a CSV file with a scenario path in each heading and a design in each
+ * row.
+ */
+
+import { POINTS_MAX } from "../../runner/checkpoints/limits.ts";
+import { asMap, parsePath, pathText } from "../../scenario/paths.ts";
+import { type Csv, type CsvRow, parseCsv, positionIn } from "../../text/csv.ts";
+import { formatCount } from "../../text/format/format.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { UsageError } from "../../usage-error.ts";
+import type { DesignPoint } from "./design.ts";
+import { inScenarioCase } from "./heading-paths.ts";
+import type { Parameter } from "./parameter.ts";
+import { parsePathText, parseValue } from "./parse-parameters.ts";
+
+export interface DesignTable {
+  readonly parameters: readonly Parameter[];
+  readonly points: readonly DesignPoint[];
+  /** A warning about rows without values, which could have been meant as the baseline. */
+  readonly note?: string;
+}
+
+/**
+ * `raw` holds the scenario's effective values, which an empty cell keeps. Title lines, and rows and columns
+ * without values, are skipped. Throws a UsageError with the position of the first problem.
+ */
+export function readDesigns(text: string, file: string, raw: unknown): DesignTable {
+  const refusal = (offset: number, message: string): Error => {
+    const { line, column } = positionIn(text, offset);
+    return new UsageError(`${file}:${line}:${column} ${message}`);
+  };
+  const at = <T>(offset: number, parse: () => T): T => {
+    try {
+      return parse();
+    } catch (error) {
+      throw error instanceof UsageError ? refusal(offset, error.message.replace(/^--set:? /, "")) : error;
+    }
+  };
+  const limit = {
+    rows: POINTS_MAX,
+    message: `the table has more than ${formatCount(POINTS_MAX)} designs; split it`,
+  };
+  const sections = Object.keys(asMap(raw)).map((key) => `${key.toLowerCase()}.`);
+  const isPath = (cell: string): boolean =>
+    sections.some((section) => cell.toLowerCase().startsWith(section));
+  const belowTitle = parseCsv(text, (cells) => cells.some(isPath), limit);
+  const csv =
+    "rows" in belowTitle && belowTitle.rows.length === 0 ? parseCsv(text, undefined, limit) : belowTitle;
+  if ("message" in csv) throw refusal(csv.offset, csv.message);
+  const { header, rows } = withoutEmptyColumns(csv);
+  if (rows.length === 0) throw refusal(0, "the table has no designs; add a row for each below the header");
+  const names = header.cells.map((cell, i) => {
+    if (cell.trim() === "")
+      throw refusal(header.offsets[i], "this column has no scenario path; with pandas, pass index=False");
+    const path = at(header.offsets[i], () => parsePathText(cell.trim()));
+    return at(header.offsets[i], () => parsePathText(pathText(inScenarioCase(parsePath(path), raw))));
+  });
+  const repeated = names.findIndex((name, i) => names.indexOf(name) < i);
+  if (repeated >= 0)
+    throw refusal(header.offsets[repeated], "this path already has a column; remove one of them");
+  const lines = new Map<string, number>();
+  const points = rows.map(({ cells, offsets, line }) => {
+    if (cells.length < names.length)
+      throw refusal(offsets[0], `this row has ${cells.length} of ${names.length} cells; complete it`);
+    const point = names.map((name, i) =>
+      cells[i].trim() === "" ? undefined : at(offsets[i], () => parseValue(name, 1, cells[i].trim())),
+    );
+    const key = JSON.stringify(point.map((value) => value?.raw));
+    if (lines.has(key)) throw refusal(offsets[0], `this design repeats line ${lines.get(key)}; remove it`);
+    lines.set(key, line);
+    return point;
+  });
+  const parameters = names.map((name, i) => {
+    const values = grouped(
+      points.flatMap((point) => point[i] ?? []),
+      (value) => value.text,
+    ).map(([, [first]]) => first);
+    return { name, paths: [name], values };
+  });
+  return { parameters, points, note: skippedRowsNote(text, file, header.line, rows[rows.length - 1].line) };
+}
+
+function withoutEmptyColumns({ header, rows }: Csv): Pick<Csv, "header" | "rows"> {
+  const isUsed = header.cells.map((_, i) => rows.some(({ cells }) => (cells[i] ?? "").trim() !== ""));
+  const trimmed = ({ cells, offsets, line }: CsvRow): CsvRow => ({
+    cells: cells.filter((_, i) => isUsed[i]),
+    offsets: offsets.filter((_, i) => isUsed[i]),
+    line,
+  });
+  return { header: trimmed(header), rows: rows.map(trimmed) };
+}
+
+/** Names the first row without values between the lines `first` and `last`, or with separators below them. */
+function skippedRowsNote(text: string, file: string, first: number, last: number): string | undefined {
+  const skipped = text
+    .split(/\r\n?|\n/)
+    .findIndex((row, i) => i >= first && /^[\s,;|"]*$/.test(row) && (i < last || /[^ ]/.test(row)));
+  if (skipped < 0) return undefined;
+  return `Warning: ${file}:${skipped + 1}:1 rows without values are skipped, and get no design number. To simulate the baseline, fill in one of its values.`;
+}

@@ -1,0 +1,24 @@
+/** Turns a request for a sweep, as the command, `resume` and the library state it, into a planned sweep. */
+import type { StoredSweepRequest } from "../../runner/checkpoints/request.ts";
+import type { Resolved } from "../../scenario/index.ts";
+import type { Sweep } from "./outcome.ts";
+import { parseParameters } from "./parse-parameters.ts";
+import { planSweep } from "./plan.ts";
+import { readDesigns } from "./read-designs.ts";
+
+/**
+ * `file` names the table of designs in messages, and `note` says which of its rows were skipped. Throws a
+ * UsageError for an invalid request.
+ */
+export function requestedSweep(
+  base: Resolved,
+  { set, table, plan, select }: StoredSweepRequest,
+  seed: string,
+  file: string,
+): { sweep: Sweep; note?: string } {
+  const { note, ...read } =
+    table === undefined
+      ? { parameters: parseParameters(set), note: undefined }
+      : readDesigns(table, file, base.raw);
+  return { sweep: planSweep(base, { ...read, table, set, plan, seed, selects: select !== undefined }), note };
+}

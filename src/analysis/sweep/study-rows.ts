@@ -1,0 +1,30 @@
+/** Builds a sweep's rows of the tables that every study has. */
+import { type MetricRow, metricRows } from "../../metrics/estimates/metric-rows.ts";
+import { DESIGNS } from "../../tables/tables.ts";
+import type { VaryingInput } from "../study/design-inputs.ts";
+import { designsTable } from "../study/designs-table.ts";
+import type { StudyRows } from "../study/tables.ts";
+import { POINT, type SimulatedPoint } from "./tables.ts";
+
+export function studyRows(
+  inputs: readonly VaryingInput[],
+  points: readonly SimulatedPoint[],
+): Required<StudyRows> {
+  const keys = points.map((point) => ({ variant: variantOf(point), point: point.number }));
+  return {
+    designs: designsTable(keys, inputs, [...DESIGNS.columns, POINT], Infinity),
+    metrics: metricsOf(points),
+    causes: points.flatMap((point) =>
+      (point.causes ?? []).map((row) => ({ ...row, variant: variantOf(point) })),
+    ),
+  };
+}
+
+function variantOf({ number }: SimulatedPoint): string {
+  return `design-${number}`;
+}
+
+/** Yields the rows one design at a time, because a large sweep has millions. */
+function* metricsOf(points: readonly SimulatedPoint[]): Generator<MetricRow> {
+  for (const point of points) yield* metricRows({ services: point.services }, { name: variantOf(point) });
+}

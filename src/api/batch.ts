@@ -1,0 +1,54 @@
+/** The `batch` function of the public API. */
+import type { BatchMember } from "../analysis/batch/members.ts";
+import { executeBatch } from "../analysis/batch/run-batch.ts";
+import { compatibleResult, type Result } from "../compat/api/index.ts";
+import { metricRows } from "../metrics/estimates/metric-rows.ts";
+import type { Progress } from "../runner/pool/progress.ts";
+import { variantFolder } from "../storage/folder/variant-folder.ts";
+import { checkScenario } from "./options.ts";
+import { checkUniqueNames, type RunOptions, runnerOptions } from "./run.ts";
+import type { LoadedScenario } from "./scenario.ts";
+import { inFolder, type StudyTables } from "./study.ts";
+
+/** The options of `batch`. Each applies to every scenario. */
+export interface BatchOptions extends Omit<RunOptions, "onProgress"> {
+  /** Called after each batch of replications, with the index of its scenario. */
+  readonly onProgress?: (progress: Progress, scenario: number) => void;
+}
+
+/** The result of `batch`. */
+export interface Batch extends StudyTables {
+  /** One result per scenario, in the order given. An interrupted batch may have fewer. */
+  readonly runs: readonly Result[];
+  /** True if `signal` stopped the batch early. */
+  readonly interrupted: boolean;
+}
+
+/**
+ * Runs independent scenarios with unique names, as `quorate run` does with several files. Each is written to
+ * a subfolder of `options.folder`, if that is set. Rejects with the same errors as `run`.
+ */
+export async function batch(
+  scenarios: readonly LoadedScenario[],
+  options: BatchOptions = {},
+): Promise<Batch> {
+  if (!Array.isArray(scenarios) || scenarios.length === 0)
+    throw new RangeError("a batch requires an array of at least one scenario");
+  scenarios.forEach(checkScenario);
+  checkUniqueNames(scenarios, variantFolder);
+  const { folder, signal, onProgress, ...shared } = options;
+  const members = scenarios.map((each: LoadedScenario): BatchMember => {
+    const { scenario, model } = each.compiled();
+    return { scenario, model, folder: variantFolder(model.name), options: runnerOptions(shared, [model]) };
+  });
+  const { runs, designs } = await inFolder(folder, (path) =>
+    executeBatch(members, { folder: path, signal, onProgress }),
+  );
+  return {
+    runs: runs.map(({ result }, i) => compatibleResult(result, members[i].model)),
+    designs: designs?.rows ?? [],
+    metrics: runs.flatMap(({ result }, i) => metricRows(result, members[i].model)),
+    causes: runs.flatMap(({ result }) => result.causes),
+    interrupted: signal?.aborted ?? false,
+  };
+}

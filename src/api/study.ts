@@ -1,0 +1,30 @@
+/** The tables that `batch` and `sweep` return, and the folder in which they work. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { ServiceCause } from "../metrics/estimates/causes.ts";
+import type { MetricRow } from "../metrics/estimates/metric-rows.ts";
+
+/** A row of designs.arrow: the key `variant`, and the value of each input that differs between designs. */
+export type DesignRow = Readonly<Record<string, number | string | boolean | null>>;
+
+/** The rows of the tables that every study has. They join by `variant`. */
+export interface StudyTables {
+  readonly designs: readonly DesignRow[];
+  readonly metrics: readonly MetricRow[];
+  readonly causes: readonly ServiceCause[];
+}
+
+/** Calls `work` with `folder`, or else with a temporary folder that is removed afterwards. */
+export async function inFolder<T>(
+  folder: string | undefined,
+  work: (folder: string) => Promise<T>,
+): Promise<T> {
+  if (folder !== undefined) return work(folder);
+  const temporary = mkdtempSync(join(tmpdir(), "quorate-"));
+  try {
+    return await work(temporary);
+  } finally {
+    rmSync(temporary, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,141 @@
+/** The `sweep` function of the public API. */
+import { requestedSweep } from "../analysis/sweep/request.ts";
+import { runSweep } from "../analysis/sweep/run-sweep.ts";
+import { planOf } from "../analysis/sweep/sampling-choice.ts";
+import type { Sensitivity } from "../analysis/sweep/sensitivity.ts";
+import { studyRows } from "../analysis/sweep/study-rows.ts";
+import { sweepRows } from "../analysis/sweep/tables.ts";
+import { withLegacySweepDefaults } from "../compat/cli/index.ts";
+import { conclusionOf, type SweepConclusion } from "../report/json/sweep.ts";
+import { sweepDataOf } from "../report/read/sweep.ts";
+import { UsageError } from "../usage-error.ts";
+import type { Warning } from "../warnings/warning.ts";
+import {
+  checkMethod,
+  checkOptionNames,
+  checkPositiveInteger,
+  checkScenario,
+  commonOptions,
+} from "./options.ts";
+import type { RunOptions } from "./run.ts";
+import type { LoadedScenario } from "./scenario.ts";
+import { type DesignRow, inFolder, type StudyTables } from "./study.ts";
+
+/** A value in scenario syntax, such as 12 or "4h". The value null removes the key. */
+export type SweepValue = string | number | boolean | null;
+
+/** The options of `sweep`. Either `set` or `designs` is required. */
+export interface SweepOptions extends Omit<RunOptions, "precision"> {
+  /** The values of each path: a list, or the text after `=` in `--set`, such as "1h..8h". */
+  readonly set?: Readonly<Record<string, readonly SweepValue[] | string>>;
+  /** The designs themselves, each with values by path. A missing path keeps the scenario's value. */
+  readonly designs?: readonly Readonly<Record<string, SweepValue | undefined>>[];
+  /** The number of designs to sample from a Latin hypercube, instead of every combination. */
+  readonly latin?: number;
+  /** The number of trajectories for elementary effects. */
+  readonly morris?: number;
+  /** The number of base samples for Sobol indices. */
+  readonly sobol?: number;
+  /** Changes one parameter at a time, and compares with the baseline. */
+  readonly oneAtATime?: boolean;
+  /** Selects the best design. `replications` is then the limit per design. */
+  readonly select?: boolean;
+  /** The smallest difference in downtime that matters to `select`, in seconds per year. */
+  readonly indifference?: number;
+}
+
+/** The result of `sweep`. */
+export interface SweepResult extends StudyTables {
+  /** The rows of sweep.arrow, which join to `designs` by `point`. */
+  readonly points: readonly DesignRow[];
+  readonly sensitivity: readonly Sensitivity[];
+  /** The recommended design, or null without an SLO or a selection. */
+  readonly conclusion: SweepConclusion | null;
+  readonly warnings: readonly Warning[];
+  /** True if `signal` stopped the sweep early. */
+  readonly interrupted: boolean;
+}
+
+const COUNTS = ["replications", "latin", "morris", "sobol"] as const;
+const OPTIONS: readonly (keyof SweepOptions)[] = [
+  ...COUNTS,
+  ...(["set", "designs", "oneAtATime", "select", "indifference", "method"] as const),
+  ...(["seed", "confidence", "workers", "folder", "signal", "onProgress"] as const),
+];
+
+/**
+ * Simulates many designs of one scenario with common random numbers, as `quorate sweep` does. Rejects with a
+ * RangeError if an option or a design is invalid, and with a ResultsError if `options.folder` cannot be used.
+ */
+export async function sweep(scenario: LoadedScenario, options: SweepOptions): Promise<SweepResult> {
+  checkScenario(scenario);
+  checkOptions(options);
+  const { resolved, model } = scenario.compiled();
+  const common = commonOptions(options);
+  const { set = {}, designs, indifference, signal, onProgress } = options;
+  const select = options.select ? { indifference } : undefined;
+  const { method, replications } = withLegacySweepDefaults(options, model);
+  const planned = withRangeErrors(() => {
+    const plan = planOf(options, designs !== undefined);
+    const request = {
+      set: Object.entries(set).map(settingText),
+      table: designs && tableText(designs),
+      plan,
+      select,
+    };
+    return requestedSweep(resolved, request, common.seed, "designs").sweep;
+  });
+  const outcome = await inFolder(options.folder, (folder) =>
+    runSweep(planned, { ...common, method, replications, select, folder, signal, onProgress }),
+  );
+  const rows = studyRows(planned.inputs, outcome.points);
+  const data = sweepDataOf(outcome);
+  return {
+    designs: rows.designs.rows,
+    metrics: [...rows.metrics],
+    causes: [...rows.causes],
+    points: sweepRows(planned.parameters, outcome.points),
+    sensitivity: outcome.sensitivities,
+    conclusion: conclusionOf(data),
+    warnings: data.run.diagnostics ?? [],
+    interrupted: outcome.interrupted,
+  };
+}
+
+function checkOptions(options: SweepOptions = {}): void {
+  checkOptionNames(options, OPTIONS);
+  checkMethod(options.method);
+  for (const name of COUNTS) if (options[name] !== undefined) checkPositiveInteger(name, options[name]);
+  if (options.indifference !== undefined && !(options.indifference > 0))
+    throw new RangeError(`indifference must be a positive number of seconds, got ${options.indifference}`);
+  if (Object.keys(options.set ?? {}).length > 0 === (options.designs !== undefined))
+    throw new RangeError('specify either set, such as {"domains.rack.count": [2, 3]}, or designs');
+}
+
+function withRangeErrors<T>(work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    throw error instanceof UsageError ? new RangeError(error.message, { cause: error }) : error;
+  }
+}
+
+/** Writes a parameter as `--set` does, which is the form in which `resume` finds it. */
+function settingText([path, values]: [string, readonly SweepValue[] | string]): string {
+  return `${path}=${Array.isArray(values) ? values.map(valueText).join(",") : values}`;
+}
+
+function tableText(designs: NonNullable<SweepOptions["designs"]>): string {
+  const paths = [...new Set(designs.flatMap(Object.keys))];
+  const rows = designs.map((design, i) => {
+    const cells = paths.map((path) => (design[path] === undefined ? "" : valueText(design[path])));
+    if (cells.some((cell) => cell !== "")) return cells;
+    throw new RangeError(`design ${i} has no values; give it one of the baseline's`);
+  });
+  const quoted = (cell: string): string => `"${cell.replaceAll('"', '""')}"`;
+  return [paths, ...rows].map((cells) => `${cells.map(quoted).join(",")}\n`).join("");
+}
+
+function valueText(value: SweepValue): string {
+  return JSON.stringify(value) ?? "";
+}

@@ -1,0 +1,58 @@
+/** Builds the distribution of each service's downtime in a single year, as the rows of years.arrow. */
+import { ownLongRunObjective, type ServiceObjectives } from "../../model/services.ts";
+import type { RowOf } from "../../tables/table.ts";
+import type { YEARS } from "../../tables/tables.ts";
+import { YEAR } from "../../text/units.ts";
+import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
+import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
+import { type PeriodEstimators, yearsOf } from "../definitions/service/periods.ts";
+import { compliantYearShare } from "../definitions/service/years.ts";
+
+type YearRow = RowOf<typeof YEARS>;
+type YearPoint = Pick<YearRow, "quantile" | "downtime_s" | "mark">;
+
+const PERCENTILES = Array.from({ length: 99 }, (_, i) => (i + 1) / 100);
+const QUANTILES = [...PERCENTILES, 0.995, 0.998, 0.999, 0.9995, 0.9998, 0.9999];
+
+const MARKS: ReadonlyMap<number, YearRow["mark"]> = new Map([
+  [0.5, "median"],
+  [0.9, "p90"],
+  [0.99, "p99"],
+]);
+
+/** Returns no rows if a replication is shorter than a year. */
+export function yearRows({ model, services, uncertainty }: RunAccumulator, confidence: number): YearRow[] {
+  return model.services.flatMap((service, i) => {
+    const years = yearsOf(services[i], confidence, uncertainty);
+    if (years === undefined) return [];
+    return [...quantilePoints(years), ...budgetPoints(service, services[i], years)]
+      .sort((a, b) => a.quantile - b.quantile || a.downtime_s - b.downtime_s)
+      .map((point) => ({ variant: model.name, service: service.name, ...point }));
+  });
+}
+
+function quantilePoints(years: PeriodEstimators): YearPoint[] {
+  const withoutOutage = years.upTo(0)?.estimate ?? 0;
+  const points = QUANTILES.flatMap((quantile) => {
+    const mark = MARKS.get(quantile) ?? null;
+    // One row stands for all years without an outage.
+    const downtime_s = mark === null && quantile <= withoutOutage ? undefined : years.quantileAt(quantile);
+    return downtime_s === undefined ? [] : { quantile, downtime_s, mark };
+  });
+  return [{ quantile: withoutOutage, downtime_s: 0, mark: "no outage" }, ...points];
+}
+
+/** Returns the point at the smallest error budget that counts all downtime of a year, if there is one. */
+function budgetPoints(
+  service: ServiceObjectives,
+  accumulator: ServiceAccumulator,
+  years: PeriodEstimators,
+): YearPoint[] {
+  const { yearly = [] } = service;
+  const targets = [ownLongRunObjective(service), ...yearly.map((slo) => slo.availability)];
+  const availability = Math.max(...targets.map((target) => target || 0));
+  if (availability === 0) return [];
+  const share = compliantYearShare({ accumulator, years }, { availability }, yearly.length > 0);
+  if (share === undefined) return [];
+  return [{ quantile: share.estimate, downtime_s: (1 - availability) * YEAR, mark: "error budget" }];
+}

@@ -1,0 +1,62 @@
+/** Reads the same table of several runs as one table, with one file open at a time. */
+import { makeData, RecordBatch, Schema, Struct } from "apache-arrow";
+import { openTable } from "../table-migrations.ts";
+import { fieldOf } from "../table-schema.ts";
+import type { FileColumn, TableSource } from "../table-source.ts";
+import type { RunTable } from "./tables-of-run.ts";
+
+/**
+ * The result has the columns and the metadata that all `parts` share. They differ only if some ran a 0.1.0
+ * scenario. Rejects with a ResultsError if a part is damaged.
+ */
+export async function openCombined(parts: readonly RunTable[]): Promise<TableSource> {
+  let columns: readonly FileColumn[] | undefined;
+  let metadata: [string, string][] | undefined;
+  for (const { path, run } of parts) {
+    const source = await openTable(path, run);
+    await source.close();
+    columns = sharedColumns(columns ?? source.columns, source.columns);
+    const own = source.schema.metadata;
+    metadata = (metadata ?? [...own]).filter(([key, value]) => own.get(key) === value);
+  }
+  const shared = columns ?? [];
+  const fields = shared.map((column, i) => fieldOf({ ...column, description: column.description ?? "" }, i));
+  const schema = new Schema(fields, new Map(metadata));
+  return {
+    path: parts[0].path,
+    schema,
+    columns: shared,
+    async *batches() {
+      for (const part of parts) yield* batchesOf(part, schema);
+    },
+    close: async () => {},
+  };
+}
+
+/** A column that holds integers in one table and fractions in the other becomes a column of fractions. */
+function sharedColumns(columns: readonly FileColumn[], others: readonly FileColumn[]): FileColumn[] {
+  const isNumber = ({ type }: FileColumn): boolean => type !== "name" && type !== "bool";
+  return columns.flatMap((column) => {
+    const other = others.find(({ name }) => name === column.name);
+    if (other === undefined) return [];
+    const merged = { ...column, nullable: column.nullable || other.nullable };
+    if (other.type === column.type) return merged;
+    return isNumber(column) && isNumber(other) ? { ...merged, type: "float64" as const } : [];
+  });
+}
+
+async function* batchesOf({ path, run }: RunTable, schema: Schema): AsyncGenerator<RecordBatch> {
+  const source = await openTable(path, run);
+  try {
+    const positions = schema.fields.map((field) =>
+      source.columns.findIndex(({ name }) => name === field.name),
+    );
+    const type = new Struct(schema.fields);
+    for await (const { data, numRows: length } of source.batches()) {
+      const children = positions.map((position) => data.children[position]);
+      yield new RecordBatch(schema, makeData({ type, length, nullCount: 0, children }));
+    }
+  } finally {
+    await source.close();
+  }
+}
