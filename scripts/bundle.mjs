@@ -108,6 +108,7 @@ const [{ metafile, outputFiles }] = await Promise.all([
       "src/playground/page/main.css",
       "src/playground/worker.ts",
       "src/report/document/report.css",
+      "src/report/document/browser/tables.ts",
     ],
     minify: true,
     outdir: "dist/bundles",

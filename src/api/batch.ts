@@ -1,6 +1,8 @@
 /** The `batch` function of the public API. */
+
 import type { BatchMember } from "../analysis/batch/members.ts";
 import { executeBatch } from "../analysis/batch/run-batch.ts";
+import type { Sensitivity } from "../analysis/sweep/sensitivity.ts";
 import { compatibleResult, type Result } from "../compat/api/index.ts";
 import { metricRows } from "../metrics/estimates/metric-rows.ts";
 import type { Progress } from "../runner/pool/progress.ts";
@@ -20,6 +22,8 @@ export interface BatchOptions extends Omit<RunOptions, "onProgress"> {
 export interface Batch extends StudyTables {
   /** One result per scenario, in the order given. An interrupted batch may have fewer. */
   readonly runs: readonly Result[];
+  /** The main effect of each parameter, if the scenarios form a grid. */
+  readonly sensitivity: readonly Sensitivity[];
   /** True if `signal` stopped the batch early. */
   readonly interrupted: boolean;
 }
@@ -41,7 +45,7 @@ export async function batch(
     const { scenario, model } = each.compiled();
     return { scenario, model, folder: variantFolder(model.name), options: runnerOptions(shared, [model]) };
   });
-  const { runs, designs } = await inFolder(folder, (path) =>
+  const { runs, designs, grid } = await inFolder(folder, (path) =>
     executeBatch(members, { folder: path, signal, onProgress }),
   );
   return {
@@ -49,6 +53,7 @@ export async function batch(
     designs: designs?.rows ?? [],
     metrics: runs.flatMap(({ result }, i) => metricRows(result, members[i].model)),
     causes: runs.flatMap(({ result }) => result.causes),
+    sensitivity: grid?.sensitivities ?? [],
     interrupted: signal?.aborted ?? false,
   };
 }

@@ -1,10 +1,5 @@
-/**
- * Generates the playground's HTML file: a static rendering of the simulated infrastructure that is visible
- * without JavaScript, and the scripts that make the page interactive.
- */
-import { createHash } from "node:crypto";
 import { renderToString } from "preact-render-to-string";
-import { readBundle } from "../report/bundles.ts";
+import { policyHash, readBundle } from "../report/bundles.ts";
 import { THEME } from "../report/charts/theme.ts";
 import { escaped } from "../report/svg/xml.ts";
 import { Picture } from "../report/topology/picture.tsx";
@@ -28,7 +23,7 @@ export function playPage(openings: readonly InitialView[], still: SiteSnapshot, 
   const contents: Contents = { openings, worker: readBundle("worker.js") };
   // This Content Security Policy blocks all network access and allows only the embedded script and style, so
   // names in a scenario cannot inject code.
-  const policy = `default-src 'none'; script-src ${hashOf(script)}; style-src ${hashOf(style)}; worker-src blob:; base-uri 'none'; form-action 'none'`;
+  const policy = `default-src 'none'; script-src ${policyHash(script)}; style-src ${policyHash(style)}; worker-src blob:; base-uri 'none'; form-action 'none'`;
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -47,10 +42,6 @@ export function playPage(openings: readonly InitialView[], still: SiteSnapshot, 
 </body>
 </html>
 `;
-}
-
-function hashOf(text: string): string {
-  return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 }
 
 function StaticPage({ still, warning }: { readonly still: SiteSnapshot; readonly warning?: string }) {

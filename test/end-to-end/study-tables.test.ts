@@ -182,3 +182,28 @@ test.each([
   expect(error).toBeInstanceOf(RangeError);
   expect(error.message).toMatch(message);
 });
+
+ciTest("a batch that forms a grid says which parameter matters", async () => {
+  mkdirSync(inFolder("grid"));
+  for (const [days, hours] of [
+    [10, 1],
+    [10, 4],
+    [20, 1],
+    [20, 4],
+  ])
+    writeScenario(
+      inFolder(`grid/d${days}-h${hours}.yaml`),
+      BASE.replace("1y, repair: 1h", `${days}d, repair: ${hours}h`),
+    );
+  const { stdout } = await run(`run grid ${QUICK} -o out`);
+  expect(stdout).toContain("crash.repair has the largest estimated effect on the downtime of api.");
+  // The downtimes are as 2, 8, 1 and 4, whose variance of 7.1875 has the main effects 1.5625 and 5.0625.
+  const { sensitivity } = JSON.parse((await run("resume out --json -q --no-report")).stdout);
+  expect(sensitivity.map(({ estimate }) => estimate)).toEqual([
+    expect.closeTo(0.217, 1.7),
+    expect.closeTo(0.704, 1.7),
+  ]);
+  expect((await run("run grid --method plain -n 4 -q --no-report -o few")).stdout).toContain(
+    "The scenarios form a grid.",
+  );
+});

@@ -15,11 +15,10 @@ import { Output } from "../../storage/folder/output.ts";
 import { currentProvenance } from "../../storage/provenance.ts";
 import { REQUEST_FILE, writeJson } from "../../storage/run-folder.ts";
 import { sha256 } from "../../storage/sha256.ts";
-import type { DesignsTable } from "../study/designs-table.ts";
 import { type BatchMember, isFinished, prepareFolders, requestFor } from "./members.ts";
 import type { BatchRequest } from "./request.ts";
 import { SharedWorkers } from "./shared-workers.ts";
-import { storedRun, writeBatchTables } from "./tables.ts";
+import { type BatchFindings, storedRun, writeBatchTables } from "./tables.ts";
 
 export interface BatchSetup extends Pick<MultiRunOptions, "signal" | "onProgress"> {
   readonly folder: string;
@@ -27,13 +26,11 @@ export interface BatchSetup extends Pick<MultiRunOptions, "signal" | "onProgress
   readonly resumes?: boolean;
 }
 
-export interface BatchOutcome {
+export interface BatchOutcome extends Partial<BatchFindings> {
   /** The scenarios that started or were already finished, in order, each with the path of its folder. */
   readonly runs: readonly (RunOutcome & { readonly folder: string })[];
   /** Whether the combined tables were written. An interruption can prevent that. */
   readonly isPublished: boolean;
-  /** Present if the tables were written. */
-  readonly designs?: DesignsTable;
 }
 
 /**
@@ -57,7 +54,7 @@ export function executeBatch(members: readonly BatchMember[], options: BatchSetu
     const count = runs.filter(({ result }) => result.run.replications.finished > 0).length;
     if (count === 0 || (interrupted && resumes)) return { runs, isPublished: false };
     writeJson(output.staged, REQUEST_FILE, request);
-    const designs = await writeBatchTables(output.staged, {
+    const findings = await writeBatchTables(output.staged, {
       folder,
       members: members.slice(0, count).map((member) => member.folder),
       version: request.quorate,
@@ -66,7 +63,7 @@ export function executeBatch(members: readonly BatchMember[], options: BatchSetu
     });
     output.publish();
     if (!interrupted) output.removeUnfinished((name) => name === REQUEST_FILE);
-    return { runs, isPublished: true, designs };
+    return { runs, isPublished: true, ...findings };
   });
 }
 

@@ -19,6 +19,7 @@ import { BATCH_METRICS, METRICS, VERDICTS } from "../../tables/tables.ts";
 import { InputDifferences } from "../study/design-inputs.ts";
 import { type DesignsTable, designsTable } from "../study/designs-table.ts";
 import { writeStudyTables } from "../study/tables.ts";
+import { type GridEffects, type GridRun, gridEffects } from "./grid-effects.ts";
 
 /** The scenarios whose results are combined. */
 export interface BatchContents extends Pick<BatchManifest, "not_run" | "interrupted"> {
@@ -29,17 +30,26 @@ export interface BatchContents extends Pick<BatchManifest, "not_run" | "interrup
   readonly version: string;
 }
 
+/** What the scenarios of a batch show together. */
+export interface BatchFindings {
+  readonly designs: DesignsTable;
+  /** Present if all scenarios have run, and form a grid. */
+  readonly grid?: GridEffects;
+}
+
 /** Writes the combined tables, run.json and the checksums to the folder `staged`. */
-export async function writeBatchTables(staged: string, contents: BatchContents): Promise<DesignsTable> {
+export async function writeBatchTables(staged: string, contents: BatchContents): Promise<BatchFindings> {
   const { folder, members, version, not_run, interrupted } = contents;
   const scenarios: BatchManifest["scenarios"] = [];
   const metrics: RowOf<typeof BATCH_METRICS>[] = [];
   const verdicts: RowOf<typeof VERDICTS>[] = [];
   const causes: ServiceCause[] = [];
+  const runs: GridRun[] = [];
   const varied = new InputDifferences();
   for (const member of members) {
     const path = join(folder, member);
     const { result, inputs } = await storedRun(path);
+    runs.push({ folder: path, inputs, result: { run: result.run } });
     varied.add(inputs.values ?? []);
     for (const row of result.causes) causes.push(row);
     const { scenario, seed, horizon_s, warm_up_s, replications } = result.run;
@@ -73,7 +83,7 @@ export async function writeBatchTables(staged: string, contents: BatchContents):
     interrupted,
     tables: { [BATCH_METRICS.file]: metrics.length, [VERDICTS.file]: verdicts.length, ...counts },
   } satisfies BatchManifest);
-  return designs;
+  return { designs, grid: not_run.length === 0 ? await gridEffects(runs) : undefined };
 }
 
 /** Reads the result of one scenario. Rejects with a ResultsError if `folder` holds no intact run. */

@@ -64,11 +64,7 @@ export function sensitivityOf(
     measure: SensitivityMeasure,
     interval: Interval,
     value: string | null = null,
-  ) => {
-    const { estimate, lower, upper, confidence: level, method } = interval;
-    const labels = { service, parameter: parameters[parameter].name, measure, value, unit: UNITS[measure] };
-    return rowOf(SENSITIVITY, { ...labels, estimate, lower, upper, confidence: level, method });
-  };
+  ) => sensitivityRow(service, parameters[parameter].name, measure, interval, value);
   switch (design.plan.kind) {
     case "latin":
     case "table":
@@ -100,6 +96,17 @@ export function sensitivityOf(
         ({ first: s1, total }, i) => [measureRow(i, "S1", s1), measureRow(i, "ST", total)],
       );
   }
+}
+
+export function sensitivityRow(
+  service: string,
+  parameter: string,
+  measure: SensitivityMeasure,
+  { estimate, lower, upper, confidence, method }: Interval,
+  value: string | null = null,
+): Sensitivity {
+  const labels = { service, parameter, measure, value, unit: UNITS[measure] };
+  return rowOf(SENSITIVITY, { ...labels, estimate, lower, upper, confidence, method });
 }
 
 function groupMeansOf({ services }: PointResult, name: string): GroupMeans {

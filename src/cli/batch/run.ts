@@ -1,5 +1,7 @@
 /** Runs or resumes a batch, and prints its results. */
+
 import { join } from "node:path";
+import type { GridEffects } from "../../analysis/batch/grid-effects.ts";
 import type { BatchMember } from "../../analysis/batch/members.ts";
 import { jsonText } from "../../report/json/text.ts";
 import type { PrintableRun } from "../../report/views/run/output.ts";
@@ -22,7 +24,7 @@ export async function runBatchAndReport(
   const { executeBatch } = await import("../../analysis/batch/run-batch.ts");
   const { omittedInputsText } = await import("../../analysis/study/designs-table.ts");
   const interrupt = onInterrupt(options);
-  const { runs, isPublished, designs } = await withProgress(options.quiet, (show) =>
+  const { runs, isPublished, designs, grid } = await withProgress(options.quiet, (show) =>
     executeBatch(members, {
       folder,
       resumes: options.resumes,
@@ -31,7 +33,7 @@ export async function runBatchAndReport(
     }),
   ).finally(interrupt.finish);
   if (isPublished || shouldPrintResult(interrupt, options))
-    process.stdout.write(await formatBatch(members, runs, { folder, isPublished, skipped }, options));
+    process.stdout.write(await formatBatch(members, runs, { folder, isPublished, skipped, grid }, options));
   if (isPublished) {
     noteOtherRuns(folder, members);
     if (designs?.omitted) printNote(omittedInputsText(designs.omitted));
@@ -61,14 +63,20 @@ async function formatBatch(
     readonly folder: string;
     readonly isPublished: boolean;
     readonly skipped: readonly SkippedEntry[];
+    readonly grid?: GridEffects;
   },
   options: ResumableArguments,
 ): Promise<string> {
-  const { folder, isPublished, skipped } = batch;
+  const { folder, isPublished, skipped, grid } = batch;
   const notRun = members.slice(runs.length).map(({ model }) => model.name);
   if (options.json) {
     const { severalJson } = await import("../../report/json/side-by-side.ts");
-    return jsonText({ ...severalJson(runs, notRun), batch_folder: folder, skipped });
+    return jsonText({
+      ...severalJson(runs, notRun),
+      batch_folder: folder,
+      skipped,
+      sensitivity: grid?.sensitivities ?? [],
+    });
   }
   const { severalOutput } = await import("../../report/views/compare/output.ts");
   const count = members.length;
@@ -78,7 +86,7 @@ async function formatBatch(
     ...(isFew ? ["Next: quorate compare, with the same files, tests which one is better."] : []),
     ...(isPublished ? [`Combined tables (designs, metrics, causes, verdicts): ${folder}`] : []),
   ];
-  const several = { title, finished: runs, differences: [], notRun, folder };
+  const several = { title, finished: runs, differences: [], notRun, folder, grid };
   return render(severalOutput(several, hints, options), options);
 }
 

@@ -1,17 +1,26 @@
 /** Renders a table of the document model as HTML. */
+
 import type { VNode } from "preact";
 import { type Cell, type ColumnHead, fullTitle, spansOf, type TableBlock, unbroken } from "./document.ts";
+import { sortValue } from "./sort-value.ts";
 
 /** On a narrow screen, each row of a table with more columns becomes a card. */
 const COLUMNS_ON_PHONE = 3;
 
+/** A table with more rows than this can be sorted and filtered. */
+const SHORT_ROWS_MAX = 12;
+
+/** The attribute by which the page's script finds the long tables. */
+export const LONG_TABLE = "data-long";
+
 export function TableView({ table }: { readonly table: TableBlock }): VNode {
   const { caption, columns, groups, hasTitle } = table;
   const isStacked = columns.length > COLUMNS_ON_PHONE;
+  const isLong = groups.reduce((sum, { rows }) => sum + rows.length, 0) > SHORT_ROWS_MAX;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset is for form controls; this is a scrollable box
     <div class="scroll" role="group" aria-label={caption} tabindex={0}>
-      <table class={isStacked ? "stacked" : undefined}>
+      <table class={isStacked ? "stacked" : undefined} {...{ [LONG_TABLE]: isLong ? "" : undefined }}>
         <caption class={hasTitle ? undefined : "unseen"}>{caption}</caption>
         <Headings columns={columns} />
         {groups.map(({ title, rows }) => (
@@ -24,7 +33,7 @@ export function TableView({ table }: { readonly table: TableBlock }): VNode {
               </tr>
             )}
             {rows.map((row, i) => (
-              <tr key={i}>{row.map((cell, j) => cellView(cell, columns[j], j === 0, isStacked))}</tr>
+              <tr key={i}>{row.map((cell, j) => cellView(cell, columns[j], j === 0, isStacked, isLong))}</tr>
             ))}
           </tbody>
         ))}
@@ -66,7 +75,13 @@ function Headings({ columns }: { readonly columns: readonly ColumnHead[] }): VNo
  * Renders a table cell. `isStacked` means that rows become cards on narrow screens, so the cell repeats its
  * column title. Screen readers skip the repeat, as they have the table header.
  */
-function cellView(cell: Cell, column: ColumnHead, isFirst: boolean, isStacked = false): VNode {
+function cellView(
+  cell: Cell,
+  column: ColumnHead,
+  isFirst: boolean,
+  isStacked: boolean,
+  isLong: boolean,
+): VNode {
   const { estimate, interval, tone, bar, href } = cell;
   if (estimate === "") return <td />;
   const content = (
@@ -86,9 +101,19 @@ function cellView(cell: Cell, column: ColumnHead, isFirst: boolean, isStacked = 
       ]}
     </>
   );
-  if (isFirst) return <th scope="row">{content}</th>;
+  const value = isLong ? sortValue(estimate) : undefined;
+  if (isFirst)
+    return (
+      <th scope="row" data-value={value}>
+        {content}
+      </th>
+    );
   return (
-    <td class={column.isNumeric ? "n" : undefined} data-head={isStacked ? fullTitle(column) : undefined}>
+    <td
+      class={column.isNumeric ? "n" : undefined}
+      data-head={isStacked ? fullTitle(column) : undefined}
+      data-value={value}
+    >
       {content}
     </td>
   );

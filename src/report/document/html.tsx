@@ -1,8 +1,8 @@
-/** Renders a document as one HTML page that has no script and loads nothing. */
+/** Renders a document as one HTML page that loads nothing, and can be read without scripts. */
 import type { ComponentChildren, VNode } from "preact";
 import { renderToString } from "preact-render-to-string";
 import { version } from "../../version.ts";
-import { readBundle } from "../bundles.ts";
+import { policyHash, readBundle } from "../bundles.ts";
 import { THEME } from "../charts/theme.ts";
 import { toValidXml } from "../svg/xml.ts";
 import {
@@ -14,9 +14,9 @@ import {
   type Section,
   unbroken,
 } from "./document.ts";
-import { TableView } from "./html-table.tsx";
+import { LONG_TABLE, TableView } from "./html-table.tsx";
 
-/** A content security policy that blocks all scripts and requests, whatever a scenario's names contain. */
+/** A content security policy that blocks all requests and other scripts, whatever a scenario's names contain. */
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 
 /** Renders the page. `kind` is the line above the title that says what kind of report it is. */
@@ -36,11 +36,14 @@ export function renderHtml({ title, blocks }: Document, kind: string): string {
       </main>
     </body>
   );
+  const markup = renderToString(body);
+  const script = new RegExp(`<table [^<>]*${LONG_TABLE}`).test(markup) ? readBundle("tables.js") : undefined;
+  const policy = script === undefined ? POLICY : `${POLICY}; script-src ${policyHash(script)}`;
   return toValidXml(`<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${POLICY}">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="generator" content="quorate ${version()}">
 ${renderToString(<title>{title}</title>)}
@@ -48,8 +51,8 @@ ${renderToString(<title>{title}</title>)}
 ${THEME}
 ${readBundle("report.css")}
 </style>
-</head>
-${renderToString(body)}
+${script === undefined ? "" : `<script type="module">${script}</script>\n`}</head>
+${markup}
 </html>
 `);
 }

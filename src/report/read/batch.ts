@@ -1,5 +1,7 @@
 /** Reads the scenarios of a batch for the HTML report that compares them. */
+
 import { dirname, join, relative, sep } from "node:path";
+import { type GridEffects, gridEffects } from "../../analysis/batch/grid-effects.ts";
 import type { BatchManifest } from "../../metrics/estimates/manifest.ts";
 import { readResult, type StoredResult } from "../../runner/stored/read-result.ts";
 import { entryExists } from "../../storage/folder/entries.ts";
@@ -14,6 +16,8 @@ export interface BatchData {
   readonly unfinished: readonly string[];
   /** The relative address of each scenario's own report, by the scenario's name, if that report exists. */
   readonly links: ReadonlyMap<string, string>;
+  /** Present if the scenarios form a grid. */
+  readonly grid?: GridEffects;
 }
 
 /**
@@ -33,5 +37,6 @@ export async function readBatchData(folder: string, batch: BatchManifest, file: 
     const address = relative(dirname(file), report).split(sep).map(encodeURIComponent).join("/");
     if (entryExists(report)) links.set(stored.result.run.scenario.name, address);
   }
-  return { finished, unfinished: batch.not_run, links };
+  const grid = batch.not_run.length === 0 ? await gridEffects(finished) : undefined;
+  return { finished, unfinished: batch.not_run, links, grid };
 }

@@ -101,9 +101,7 @@ export function mergedWarning(
 
 function differenceText(first: Warning, others: readonly Warning[]): string {
   if (others.every(({ message }) => message === first.message)) return "at another place";
-  const all = [...new Set(others.flatMap((warning) => warning.parts))];
-  const added = all.filter((part) => !first.parts.includes(part));
-  const parts = added.length > 0 ? added : all;
+  const parts = [...new Set(others.flatMap((warning) => warning.parts))];
   const hasSameParts =
     parts.length === 0 || others.every((each) => String(each.parts) === String(first.parts));
   return hasSameParts ? "with other figures" : `for ${nameList(parts, PARTS_MAX, " and ")}`;

@@ -1,4 +1,5 @@
 /** Tests the HTML reports of a run, a comparison and a sweep in a real browser. */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -6,6 +7,7 @@ import { pathToFileURL } from "node:url";
 import { tableFromIPC } from "apache-arrow";
 import type { Browser, BrowserContextOptions } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { readBundle } from "../../../src/report/bundles.ts";
 import type { Interval } from "../../../src/statistics/interval.ts";
 import { formatAvailability, formatDurationInterval, formatNines } from "../../../src/text/format/format.ts";
 import { quorate } from "../../end-to-end/quorate.ts";
@@ -99,7 +101,9 @@ describe.skipIf(isMissing).each(["run", "comparison", "sweep"] as const)("the re
       expect(await page.title()).not.toBe("taken");
       const text = await page.evaluate<string>(ALL_TEXT);
       for (const name of Object.values(NAMES)) expect(text).toContain(name);
-      expect(await page.locator("script, img, iframe, object, embed, link, base, form").count()).toBe(0);
+      expect(await page.locator("body script, img, iframe, object, embed, link, base, form").count()).toBe(0);
+      for (const script of await page.locator("script").allTextContents())
+        expect(script).toBe(readBundle("tables.js"));
       expect(await page.evaluate(HANDLERS)).toEqual([]);
     });
   });

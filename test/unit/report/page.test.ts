@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { parseHTML } from "linkedom";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Difference } from "../../../src/analysis/compare/comparison.ts";
+import { policyHash, readBundle } from "../../../src/report/bundles.ts";
 import { type Blocks, unbroken } from "../../../src/report/document/document.ts";
 import { renderHtml } from "../../../src/report/document/html.tsx";
 import { readResults } from "../../../src/report/read/results.ts";
@@ -63,11 +64,11 @@ const spaced = (text?: string | null) => text?.replaceAll("\u00a0", " ") ?? "";
 const documentOf = (kind: keyof typeof pages) => parseHTML(pages[kind]).document;
 
 describe.each(["run", "comparison"] as const)("the page of a %s", (kind) => {
-  test("contains nothing that executes or loads a resource, even if names contain markup", () => {
+  test("runs only its own script and loads no resource, even if names contain markup", () => {
     const document = documentOf(kind);
     const elements = [...document.querySelectorAll("*")];
     const tags = new Set(elements.map(({ tagName }) => tagName.toLowerCase()));
-    for (const tag of ["script", "img", "iframe", "object", "embed", "link", "base", "form"]) {
+    for (const tag of ["img", "iframe", "object", "embed", "link", "base", "form"]) {
       expect(tags.has(tag), tag).toBe(false);
     }
     const attributes = elements.flatMap((element) => [...element.attributes]);
@@ -75,10 +76,12 @@ describe.each(["run", "comparison"] as const)("the page of a %s", (kind) => {
     const targets = attributes.filter(({ name }) => /^(href|src|xlink:href)$/.test(name));
     expect(targets.every(({ value }) => value.startsWith("#"))).toBe(true);
     expect(pages[kind]).not.toMatch(/url\((?!#)|@import/);
+    const script = readBundle("tables.js");
     const policy = document.querySelector("meta[http-equiv=Content-Security-Policy]");
     expect(policy?.getAttribute("content")).toBe(
-      "default-src 'none'; style-src 'unsafe-inline'; img-src data:",
+      `default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src ${policyHash(script)}`,
     );
+    expect([...document.querySelectorAll("script")].map(({ textContent }) => textContent)).toEqual([script]);
     expect(document.querySelectorAll("style").length).toBeGreaterThan(0);
     for (const style of document.querySelectorAll("style")) expect(style.textContent).not.toContain("alert");
   });

@@ -14,6 +14,7 @@ import { replicationsText } from "../run/sentences.ts";
 import { downtimeCell, withCi } from "../services.ts";
 import { CHART_VERDICTS } from "../verdict.ts";
 import { engineBanner, warningsSection } from "../warnings.ts";
+import { effectTables, largestEffectBlock } from "./effects.ts";
 import {
   BATCH_ROWS,
   type BatchRow,
@@ -26,7 +27,7 @@ import {
 } from "./summary.ts";
 
 export function batchDocument(
-  { finished, unfinished, links }: BatchData,
+  { finished, unfinished, links, grid }: BatchData,
   commands: readonly ShellCommand[],
 ): Document {
   const runs = finished.map(({ result }) => result);
@@ -36,9 +37,14 @@ export function batchDocument(
     section(
       { id: "answer", label: "Overview", title: batchHeadline(runs) },
       text(unfinishedLine(runs, unfinished)),
+      largestEffectBlock(grid, runs),
+      downtimeFigure(rows),
+    ),
+    section({ id: "effects", title: "What mattered" }, effectTables(grid, runs)),
+    section(
+      { id: "downtime", title: "Downtime and SLOs" },
       batchSummary(runs, { rows: BATCH_ROWS, elsewhere: "listed under All services", links }),
     ),
-    section({ id: "downtime", title: "Downtime" }, downtimeFigure(rows)),
     warningsSection(runs, "", "batch"),
     metricsSection(runs),
     marginsSection(runs),
@@ -66,7 +72,8 @@ export function batchDocument(
 
 /**
  * Charts the downtime of each service, highest first. A service that several scenarios have gets a heading,
- * and the others come last. Runs with scripted faults have no rates, and are left out.
+ * and the others come last. The service that uses most of an error budget leads. Runs with scripted faults
+ * have no rates, and are left out.
  */
 function downtimeFigure(rows: readonly BatchRow[]): Figure | false {
   const downtimeOf = ({ service }: BatchRow): number => service.metrics.downtime_per_year.estimate;
@@ -75,9 +82,14 @@ function downtimeFigure(rows: readonly BatchRow[]): Figure | false {
   const services = grouped(
     rated.toSorted((a, b) => downtimeOf(b) - downtimeOf(a)),
     ({ service }) => service.name,
-  ).map(([, found]) => found);
+  )
+    .map(([, found]) => found)
+    .sort((a, b) => mostBudgetUsed(b) - mostBudgetUsed(a));
   const shared = services.filter(({ length }) => length > 1).flat();
-  const others = services.filter(({ length }) => length === 1).flat();
+  const others = services
+    .filter(({ length }) => length === 1)
+    .flat()
+    .sort((a, b) => downtimeOf(b) - downtimeOf(a));
   const marks = [
     ...shared.map((row) => chartRow(row, row.result.run.scenario.name, row.service.name)),
     ...others.map((row) =>
@@ -94,6 +106,14 @@ function downtimeFigure(rows: readonly BatchRow[]): Figure | false {
   const axis = `${withCi("downtime per year", rated[0].result.run)}; left is better`;
   const chart = { id: "downtime-chart", title, description, rows: marks, axis, reference: "SLO" };
   return figure(title, () => drawIntervals({ ...chart, scale: "downtime" }));
+}
+
+/** Returns -1 if none of the `rows` has an error budget. */
+function mostBudgetUsed(rows: readonly BatchRow[]): number {
+  const shares = rows.map(({ service: { metrics } }) =>
+    metrics.error_budget?.estimate ? metrics.downtime_per_year.estimate / metrics.error_budget.estimate : -1,
+  );
+  return Math.max(...shares);
 }
 
 function chartRow({ service }: BatchRow, label: string, group?: string): IntervalRow {

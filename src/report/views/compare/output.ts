@@ -1,7 +1,9 @@
 /** The output of `quorate compare`, and of `quorate run` with several scenarios. */
 
+import type { GridEffects } from "../../../analysis/batch/grid-effects.ts";
 import { pluralize } from "../../../text/format/format.ts";
 import { type Blocks, type Document, list, quiet, section, text, warn } from "../../document/document.ts";
+import { effectTables, largestEffectBlock } from "../batch/effects.ts";
 import {
   BATCH_ROWS,
   batchHeadline,
@@ -31,7 +33,12 @@ export interface FinishedRuns {
   readonly notRun: readonly string[];
   /** The results folder of the comparison or batch. */
   readonly folder: string;
+  /** Present if the runs are a batch that forms a grid. */
+  readonly grid?: GridEffects;
 }
+
+/** The most services whose main effects a summary shows. */
+const GRID_SERVICES = 2;
 
 /** Builds the output for several runs. `hints` are closing lines that Markdown output omits. */
 export function severalOutput(
@@ -54,10 +61,15 @@ function flooredOutput(several: FinishedRuns, hints: readonly string[], options:
   const { title, finished, differences, notRun, folder } = several;
   const runs = finished.map(({ result }) => result);
   const closing = options.markdown ? [] : hints.map(quiet);
+  const { grid } = several;
+  const effects = [
+    largestEffectBlock(grid, runs),
+    effectTables(grid, runs, options.full ? Infinity : GRID_SERVICES),
+  ];
   if (differences.length === 0 && !fitsSideBySide(runs, notRun.length))
     return {
       title: pluralize(runs.length + notRun.length, "scenario"),
-      blocks: [batchBlocks(several, options), text(...closing)],
+      blocks: [batchBlocks(several, options), effects, text(...closing)],
     };
   const compared = { runs, differences };
   const warnings = [
@@ -65,12 +77,18 @@ function flooredOutput(several: FinishedRuns, hints: readonly string[], options:
     ...shownWarnings(runs, { folder, isBatch: differences.length === 0 }, options),
   ];
   const summary = { elsewhere: "listed by --full", warnings };
+  if (!options.full && grid !== undefined)
+    return {
+      title,
+      blocks: [comparisonSummary(compared, { ...summary, rows: SCREEN_ROWS }), effects, text(...closing)],
+    };
   if (!options.full)
     return { title, blocks: comparisonSummary(compared, { ...summary, rows: SCREEN_ROWS, closing }) };
   return {
     title,
     blocks: [
       comparisonSummary(compared, { ...summary, rows: Infinity }),
+      effects,
       importGapsSection(diagnosticsOf(runs)),
       !areScripts(runs) && [differencesSection(compared), sideBySideSection(runs)],
       marginsSection(runs),

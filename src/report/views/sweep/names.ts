@@ -16,7 +16,11 @@ export function shortNames(paths: readonly string[]): string[] {
 }
 
 /** Names each parameter after all the paths that it sets. */
-export function parameterNames({ run }: SweepData): string[] {
+export function parameterNames({
+  run,
+}: {
+  readonly run: { readonly parameters: readonly { readonly paths: readonly string[] }[] };
+}): string[] {
   const names = shortNames(run.parameters.flatMap(({ paths }) => paths));
   return run.parameters.map(({ paths }) => names.splice(0, paths.length).join(" + "));
 }

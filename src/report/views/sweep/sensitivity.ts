@@ -66,6 +66,16 @@ const METHODS: readonly RankingMethod[] = [
 const SHARES: readonly SensitivityMeasure[] = ["main_effect", "S1", "ST"];
 const CHART_ROWS_MAX = 10;
 
+/** What a ranking needs to know about a sweep, or about a batch that forms a grid. */
+export interface SensitivityData {
+  readonly sensitivities: readonly Sensitivity[];
+  readonly run: {
+    readonly services: readonly string[];
+    readonly confidence: number;
+    readonly parameters: readonly { readonly name: string; readonly paths: readonly string[] }[];
+  };
+}
+
 /** The sensitivity of one service's downtime to each sweep parameter, largest first. */
 export interface Ranking extends RankingMethod {
   readonly service: string;
@@ -81,7 +91,7 @@ interface ParameterEffect extends Sensitivity {
 /**
  * Ranks the sweep parameters by their influence on `service`. Returns undefined without sensitivity measures.
  */
-export function rankingOf(data: SweepData, service: string): Ranking | undefined {
+export function rankingOf(data: SensitivityData, service: string): Ranking | undefined {
   const rows = data.sensitivities.filter((row) => row.service === service);
   const method = METHODS.find(({ measure }) => rows.some((row) => row.measure === measure));
   if (method === undefined) return undefined;
@@ -156,9 +166,14 @@ export function sensitivityFigure(data: SweepData, ranking: Ranking): Figure {
 
 /**
  * Tabulates each parameter's effect. If an effect's confidence interval could not be computed, the effect may
- * be noise, so it gets no bar.
+ * be noise, so it gets no bar. `extra` is a further column, with its heading and its text for a parameter.
  */
-function effectTable(data: SweepData, ranking: Ranking, limit: number): TableBlock | undefined {
+export function effectTable(
+  data: SensitivityData,
+  ranking: Ranking,
+  limit: number,
+  extra?: readonly [string, (parameter: string) => string],
+): TableBlock | undefined {
   const { service, measure, heading, second, effects } = ranking;
   const sizes = effects.filter(hasInterval).map(({ estimate }) => Math.abs(estimate));
   const full = SHARES.includes(measure) ? 1 : Math.max(0, ...sizes);
@@ -170,6 +185,7 @@ function effectTable(data: SweepData, ranking: Ranking, limit: number): TableBlo
     ["parameter", ({ label }) => label],
     [numeric(withCi(heading, data.run)), withBar],
     [numeric(withCi(second?.heading ?? "", data.run)), (effect) => effect.second && formatted(effect.second)],
+    [extra?.[0] ?? "", ({ parameter }) => extra?.[1](parameter)],
   ]);
 }
 

@@ -1,0 +1,93 @@
+/** Measures which parameter of a batch matters, if its scenarios form a grid. */
+import { hasObjective } from "../../model/services.ts";
+import type { StoredResult } from "../../runner/stored/read-result.ts";
+import { mainEffects } from "../../statistics/sensitivity/main-effects.ts";
+import type { GroupMeans } from "../../statistics/sensitivity/noisy-output.ts";
+import { parameterSampleOf } from "../../statistics/uncertainty/parameter-samples.ts";
+import { verifiedPath } from "../../storage/folder/checksums.ts";
+import { readInBatches } from "../../storage/read-table.ts";
+import { REPLICATIONS } from "../../tables/tables.ts";
+import { YEAR } from "../../text/units.ts";
+import { InputDifferences } from "../study/design-inputs.ts";
+import { type GridParameter, gridOf } from "../study/grid.ts";
+import { GROUPS } from "../sweep/point-record.ts";
+import { sweepRandom } from "../sweep/random.ts";
+import { SENSITIVITY_REPLICATIONS_MIN, type Sensitivity, sensitivityRow } from "../sweep/sensitivity.ts";
+
+/** The most services whose sensitivity is measured. */
+const SERVICES_MAX = 4;
+
+export interface GridEffects {
+  readonly parameters: readonly GridParameter[];
+  /** The services that every design has: those with an SLO, or all if none has one. */
+  readonly services: readonly string[];
+  /** The main effects. The list is empty if a design has too few replications. */
+  readonly sensitivities: readonly Sensitivity[];
+}
+
+export interface GridRun extends Pick<StoredResult, "folder" | "inputs"> {
+  readonly result: Pick<StoredResult["result"], "run">;
+}
+
+/** Returns undefined unless the `runs` form a grid, have a service in common and estimate rates. */
+export async function gridEffects(runs: readonly GridRun[]): Promise<GridEffects | undefined> {
+  if (runs.some(({ result, inputs }) => result.run.happened !== undefined || inputs.values === undefined))
+    return undefined;
+  const varied = new InputDifferences();
+  for (const { inputs } of runs) varied.add(inputs.values ?? []);
+  const parameters = gridOf(varied.varying());
+  const services = parameters === undefined ? [] : commonServices(runs).slice(0, SERVICES_MAX);
+  if (parameters === undefined || services.length === 0) return undefined;
+  const manifests = runs.map(({ result }) => result.run);
+  const fewest = Math.min(...manifests.map(({ replications }) => replications.finished));
+  if (fewest < SENSITIVITY_REPLICATIONS_MIN) return { parameters, services, sensitivities: [] };
+  // Replications that share a sample of uncertain parameters are not independent, so they share a group.
+  const unitOf = manifests.some(({ unknowns }) => unknowns)
+    ? parameterSampleOf
+    : (replication: number) => replication;
+  const groups = Math.min(GROUPS, new Set(Array.from({ length: fewest }, (_, i) => unitOf(i))).size);
+  const outputs: GroupMeans[][] = [];
+  for (const { folder } of runs)
+    outputs.push(await groupMeans(folder, services, groups, (replication) => unitOf(replication) % groups));
+  const levels = runs.map((_, design) => parameters.map((parameter) => parameter.levels[design]));
+  const [{ confidence, seed }] = manifests;
+  const sensitivities = services.flatMap((service, i) => {
+    const means = outputs.map((ofRun) => ofRun[i]);
+    const weights = new Float64Array(groups).fill(1);
+    return mainEffects(levels, means, weights, confidence, sweepRandom(seed, "bootstrap")).map(
+      (interval, p) => sensitivityRow(service, parameters[p].paths[0], "main_effect", interval),
+    );
+  });
+  return { parameters, services, sensitivities };
+}
+
+function commonServices(runs: readonly GridRun[]): string[] {
+  const inEach = (name: string) =>
+    runs.map(({ inputs }) => inputs.services.find((other) => other.name === name));
+  const common = runs[0].inputs.services
+    .map(({ name }) => name)
+    .filter((name) => !inEach(name).includes(undefined));
+  const withSlo = common.filter((name) => inEach(name).some((service) => service && hasObjective(service)));
+  return withSlo.length > 0 ? withSlo : common;
+}
+
+/** Returns each service's mean downtime, in seconds per year, in each group of a run's replications. */
+async function groupMeans(
+  folder: string,
+  services: readonly string[],
+  groups: number,
+  groupOf: (replication: number) => number,
+): Promise<GroupMeans[]> {
+  const [downtimes, observed] = [0, 1].map(() => services.map(() => new Float64Array(groups)));
+  const path = verifiedPath(folder, REPLICATIONS.file);
+  for await (const { rows, columns, names } of readInBatches(path, REPLICATIONS)) {
+    for (let row = 0; row < rows; row++) {
+      const service = services.indexOf(names.service[columns.service[row]]);
+      if (service < 0) continue;
+      const group = groupOf(columns.replication[row]);
+      downtimes[service][group] += columns.downtime_s[row];
+      observed[service][group] += columns.observed_s[row];
+    }
+  }
+  return downtimes.map((sums, service) => sums.map((sum, group) => (sum / observed[service][group]) * YEAR));
+}

@@ -1,0 +1,64 @@
+/** Recognizes designs that form a grid: every combination of their parameters' values occurs once. */
+import { parsePath } from "../../scenario/paths.ts";
+import { NATIVE } from "../../scenario/schema/choices.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { levelsOf, type VaryingInput, valueKey } from "./design-inputs.ts";
+
+/** One dimension of a grid. */
+export interface GridParameter {
+  /** The inputs that change together. */
+  readonly paths: readonly string[];
+  /** The values of the first path, in scenario syntax. */
+  readonly values: readonly string[];
+  /** The index of each design's value. */
+  readonly levels: readonly number[];
+}
+
+/** Returns the parameters of the grid, or undefined if the designs form none with at least two. */
+export function gridOf(inputs: readonly VaryingInput[]): GridParameter[] | undefined {
+  const varying = inputs
+    .filter((input) => !isRebalancerOption(input))
+    .map(parameterOf)
+    .filter(({ values }) => values.length > 1);
+  const distinct = grouped(varying, ({ levels }) => levels.join()).map(([, same]) => ({
+    ...same[0],
+    paths: same.flatMap(({ paths }) => paths),
+  }));
+  const parameters = withoutConsequences(distinct);
+  if (parameters.length < 2) return undefined;
+  const combinations = parameters.reduce((product, { values }) => product * values.length, 1);
+  return combinations === parameters[0].levels.length && kindsOf(parameters) === combinations
+    ? parameters
+    : undefined;
+}
+
+/** Returns whether `input` is an option of a rebalancer that has the same value wherever it applies. */
+function isRebalancerOption({ path, values }: VaryingInput): boolean {
+  const [section, , key, inner] = parsePath(path);
+  const isFixed = new Set(values.filter((value) => value !== undefined)).size === 1;
+  return section === "clusters" && key === "rebalancing" && inner !== undefined && isFixed;
+}
+
+/** The rebalancers of all platforms count as one value. */
+function parameterOf({ path, values }: VaryingInput): GridParameter {
+  const [section, , key, inner] = parsePath(path);
+  const isRebalancer = section === "clusters" && key === "rebalancing" && inner === undefined;
+  const texts = values.map((value = "none") => (isRebalancer && value !== "none" ? NATIVE : value));
+  const levels = levelsOf(texts.map(valueKey));
+  const count = new Set(levels).size;
+  return { paths: [path], levels, values: Array.from({ length: count }, (_, i) => texts[levels.indexOf(i)]) };
+}
+
+/** Leaves out the inputs that follow from one other input, such as a setting that only one platform has. */
+function withoutConsequences(parameters: readonly GridParameter[]): GridParameter[] {
+  const follows = (input: GridParameter, cause: GridParameter): boolean =>
+    input !== cause && kindsOf([input, cause]) === cause.values.length;
+  return parameters.filter((input) => !parameters.some((cause) => follows(input, cause)));
+}
+
+/** Counts the different combinations of values among the designs. */
+function kindsOf(parameters: readonly GridParameter[]): number {
+  return new Set(
+    parameters[0]?.levels.map((_, design) => parameters.map(({ levels }) => levels[design]).join()),
+  ).size;
+}

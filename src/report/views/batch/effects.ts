@@ -1,0 +1,74 @@
+/** Says which parameter matters in a batch whose scenarios form a grid. */
+import type { GridEffects } from "../../../analysis/batch/grid-effects.ts";
+import { quantityIn } from "../../../analysis/study/design-inputs.ts";
+import type { GridParameter } from "../../../analysis/study/grid.ts";
+import { SENSITIVITY_REPLICATIONS_MIN } from "../../../analysis/sweep/sensitivity.ts";
+import type { Result } from "../../../metrics/estimates/result.ts";
+import { rough, TIME } from "../../../text/format/rough.ts";
+import { type Blocks, quiet, text, warn } from "../../document/document.ts";
+import {
+  effectTable,
+  largestEffect,
+  type Ranking,
+  rankingOf,
+  type SensitivityData,
+} from "../sweep/sensitivity.ts";
+
+/** The most values of a parameter whose mean downtimes are listed. */
+const VALUES_MAX = 6;
+
+function dataOf(
+  { parameters, services, sensitivities }: GridEffects,
+  [{ run }]: readonly Result[],
+): SensitivityData {
+  const named = parameters.map(({ paths }) => ({ name: paths[0], paths }));
+  return { sensitivities, run: { services, confidence: run.confidence, parameters: named } };
+}
+
+function rankings(grid: GridEffects, runs: readonly Result[]): Ranking[] {
+  return grid.services.flatMap((service) => rankingOf(dataOf(grid, runs), service) ?? []);
+}
+
+/** Names the parameter with the largest effect on the first service, or says why that is unknown. */
+export function largestEffectBlock(grid: GridEffects | undefined, runs: readonly Result[]): Blocks {
+  if (grid === undefined) return undefined;
+  const [first] = rankings(grid, runs);
+  const remedy = `The scenarios form a grid. To learn which parameter matters, run at least ${SENSITIVITY_REPLICATIONS_MIN} replications of each.`;
+  return text(first === undefined ? warn(remedy) : largestEffect(first));
+}
+
+/** Tabulates the main effects on at most `most` services. */
+export function effectTables(
+  grid: GridEffects | undefined,
+  runs: readonly Result[],
+  most = Infinity,
+): Blocks {
+  if (grid === undefined) return undefined;
+  const shown = rankings(grid, runs).slice(0, most);
+  return [
+    shown.map((ranking) => {
+      const means = (path: string): string =>
+        meansText(grid.parameters.find(({ paths }) => paths[0] === path)!, ranking.service, runs);
+      return effectTable(dataOf(grid, runs), ranking, Infinity, [
+        `mean downtime per year of ${ranking.service}`,
+        means,
+      ]);
+    }),
+    text(shown.length > 0 && quiet(shown[0].explanation)),
+  ];
+}
+
+/** Lists the mean downtime of the designs that have each value, as in `2: 19 min, 3: 70 s`. */
+function meansText({ values, levels }: GridParameter, service: string, runs: readonly Result[]): string {
+  const downtimes = runs.map(
+    ({ services }) => services.find(({ name }) => name === service)!.metrics.downtime_per_year.estimate,
+  );
+  const means = values
+    .map((value, level) => {
+      const own = downtimes.filter((_, design) => levels[design] === level);
+      return { value, mean: own.reduce((sum, downtime) => sum + downtime, 0) / own.length };
+    })
+    .sort((a, b) => (quantityIn(a.value)?.value ?? 0) - (quantityIn(b.value)?.value ?? 0));
+  const texts = means.map(({ value, mean }) => `${value}: ${rough(mean, TIME)}`);
+  return (texts.length > VALUES_MAX ? [texts[0], "…", texts[texts.length - 1]] : texts).join(", ");
+}
