@@ -16,7 +16,7 @@ import {
 } from "./document.ts";
 import { LONG_TABLE, TableView } from "./html-table.tsx";
 
-/** A content security policy that blocks all requests and other scripts, whatever a scenario's names contain. */
+/** A content security policy that blocks all requests and foreign scripts, whatever a scenario contains. */
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 
 /** Renders the page. `kind` is the line above the title that says what kind of report it is. */
