@@ -1,8 +1,11 @@
 /** Detects Jupyter's installed kernels and executes notebooks in them. */
 
+import { copyFileSync, mkdirSync } from "node:fs";
+import { delimiter, join } from "node:path";
 import { finished } from "../../end-to-end/quorate.ts";
 import { execFileSync, spawn } from "../../support/processes.ts";
 import { hasPython, hasTool, PYTHON } from "../../support/tools.ts";
+import { installed } from "../installation.ts";
 import { type Notebook, pathOf, readNotebook } from "./notebook.ts";
 
 /**
@@ -20,14 +23,23 @@ export function hasKernel(name: string): boolean {
 }
 
 /**
- * Executes the example notebook `name` on the results in `comparison`, and returns the executed copy, which
- * it writes to `folder`.
+ * Executes a copy of the example notebook `name` in the new `folder`, with the installed package's command on
+ * the PATH, and returns the executed notebook.
  */
-export async function executeNotebook(name: string, comparison: string, folder: string): Promise<Notebook> {
-  const args = ["--to", "notebook", "--execute", pathOf(name), "--output-dir", folder];
+export async function executeNotebook(name: string, folder: string): Promise<Notebook> {
+  mkdirSync(folder, { recursive: true });
+  copyFileSync(pathOf(name), join(folder, name));
+  const args = ["-m", "nbconvert", "--to", "notebook", "--execute", "--inplace", name];
+  const PATH = [(await installed()).bin, process.env.PATH].join(delimiter);
   // Without NO_COLOR, the values that Deno displays contain escape codes.
-  const env = { ...process.env, QUORATE_RUN: comparison, NO_COLOR: "1" };
-  const { code, stderr } = await finished(spawn(PYTHON, ["-m", "nbconvert", ...args], { env }));
+  const env = {
+    ...process.env,
+    PATH,
+    QUORATE_RUN: undefined,
+    NO_COLOR: "1",
+    DENO_TLS_CA_STORE: "mozilla,system",
+  };
+  const { code, stderr } = await finished(spawn(PYTHON, args, { env, cwd: folder }));
   if (code !== 0) throw new Error(stderr);
-  return readNotebook(`${folder}/${name}`);
+  return readNotebook(join(folder, name));
 }

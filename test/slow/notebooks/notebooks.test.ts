@@ -1,8 +1,8 @@
 /**
  * Checks that the example notebooks are valid, small and correct. The TypeScript notebook always runs as a
  * module, and also in Deno's kernel if that is installed. The Python notebook is compiled, and is executed if
- * Jupyter, pandas and matplotlib are installed. QUORATE_PYTHON selects the Python to use
- * (test/support/tools.ts).
+ * Jupyter and its libraries are installed. A kernel runs a copy in an empty folder, with the installed
+ * package. QUORATE_PYTHON selects the Python to use (test/support/tools.ts).
  */
 
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -28,7 +28,7 @@ import {
   shownIn,
   writeShown,
 } from "./notebook.ts";
-import { compileCells, runCells } from "./typescript-module.ts";
+import { compileCells, NPM_IMPORT, runCells } from "./typescript-module.ts";
 
 const IN_TYPESCRIPT = "voters-typescript.ipynb";
 const IN_PYTHON = "voters-python.ipynb";
@@ -38,26 +38,19 @@ const FIGURES = ["differences-figure", "survival-figure", "causes-figure"];
 const UPDATE = "npm run docs:update notebooks regenerates it";
 
 const hasDeno = hasKernel("deno");
-const hasJupyter = hasKernel("python3") && hasPython("ipykernel", "pandas", "matplotlib");
+const hasJupyter = hasKernel("python3") && hasPython("ipykernel", "pandas", "matplotlib", "pyarrow");
 const folder = mkdtempSync(join(tmpdir(), "quorate-notebooks-"));
 const comparison = join(folder, "comparison");
 let shown: Map<string, Shown[]>;
 
-/** Returns the arguments of the command that a notebook tells its reader to run first, without `--out`. */
-function commandOf(name: string): string[] {
-  const [title] = readNotebook(pathOf(name)).cells;
-  const [, command] =
-    /```sh\nnode dist\/src\/cli\/main\.js (.*) --out results\/voters\n```/s.exec(title.source) ?? [];
-  if (command === undefined) throw new Error(`${name} does not say how to make its folder`);
-  return command.split(/[\s\\]+/);
-}
+const EXAMPLES = ["two", "two-and-witness", "three"].map((name) => `scenarios/domains-${name}.yaml`);
 
 const markdownOf = (outputs: readonly Shown[]) => outputs.flatMap((output) => output["text/markdown"] ?? []);
 const figuresOf = (outputs: readonly Shown[]) => outputs.flatMap((output) => output["image/svg+xml"] ?? []);
 
 beforeAll(async () => {
   const { code, stderr } = await quorate(
-    [...commandOf(IN_TYPESCRIPT), "--out", comparison, "-q"],
+    ["compare", ...EXAMPLES, "-n", "40", "--out", comparison, "-q"],
     REPOSITORY,
   );
   expect(stderr).toBe("");
@@ -74,13 +67,19 @@ describe.each([IN_TYPESCRIPT, IN_PYTHON])("the notebook %s", (name) => {
     expect(new Set(cells.map(({ id }) => id)).size).toBe(cells.length);
     expect(statSync(pathOf(name)).size).toBeLessThan(500_000);
   });
-
-  it("gives the same command for creating its results folder that these tests run", () => {
-    expect(commandOf(name)).toEqual(commandOf(IN_TYPESCRIPT));
-  });
 });
 
 describe("the TypeScript notebook", () => {
+  it("imports the versions that these tests use", () => {
+    const { dependencies, devDependencies } = JSON.parse(
+      readFileSync(join(REPOSITORY, "package.json"), "utf8"),
+    );
+    const imports = [...codeCells(readNotebook(pathOf(IN_TYPESCRIPT)))[0].source.matchAll(NPM_IMPORT)];
+    expect(imports).toHaveLength(3);
+    for (const [, name, version] of imports)
+      expect(version).toBe({ ...dependencies, ...devDependencies }[name]);
+  });
+
   it.runIf(docsMode())("reproduces its committed outputs as one module", { tags: ["docs"] }, () => {
     const outputs = [...shown.values()].flat();
     if (docsMode() === "update") writeShown(pathOf(IN_TYPESCRIPT), shown);
@@ -98,7 +97,7 @@ describe("the TypeScript notebook", () => {
   // Retry, because an output is occasionally lost between this kernel and nbconvert (in 5 of 48 executions on
   // a busy machine).
   it.runIf(hasDeno)("has the same outputs in Deno's kernel", { retry: 3 }, async () => {
-    const inKernel = await executeNotebook(IN_TYPESCRIPT, comparison, join(folder, "deno"));
+    const inKernel = await executeNotebook(IN_TYPESCRIPT, join(folder, "deno"));
     expect(shownIn(inKernel)).toEqual([...shown.values()].flat());
   });
 });
@@ -116,19 +115,12 @@ describe("the Python notebook", () => {
       shownIn({ ...executed, cells: executed.cells.filter(({ id }) => id === cell) });
 
     beforeAll(async () => {
-      const hasReader = hasPython("pyarrow");
-      const tables = ["differences", "metrics", "outages", "replications"].join(",");
-      if (!hasReader)
-        await quorate(["export", comparison, "--format", "csv", "--tables", tables, "-q"], folder);
-      console.log(
-        `${IN_PYTHON}: executed, tables read ${hasReader ? "with pyarrow" : "as CSV, there is no pyarrow"}`,
-      );
-      executed = await executeNotebook(IN_PYTHON, comparison, join(folder, "python"));
+      executed = await executeNotebook(IN_PYTHON, join(folder, "python"));
     });
 
     it("reports the same numbers for the comparison as the TypeScript notebook", () => {
       expect(markdownOf(shownIn(executed)).slice(0, -2)).toEqual(markdownOf([...shown.values()].flat()));
-      expect(figuresOf(shownIn(executed)).length).toBe(FIGURES.length + 1);
+      expect(figuresOf(shownIn(executed)).length).toBe(FIGURES.length + 2);
     });
 
     // docs:check compares only tables, because the markup of figures depends on the version of matplotlib.
@@ -141,7 +133,14 @@ describe("the Python notebook", () => {
       const committed = shownIn(readNotebook(pathOf(IN_PYTHON)));
       if (docsMode() === "check")
         expect(markdownOf(shownIn(executed)), UPDATE).toEqual(markdownOf(committed));
-      expect(figuresOf(committed).slice(-1), UPDATE).toEqual([readFileSync(image, "utf8")]);
+      expect(figuresOf(committed).slice(-2, -1), UPDATE).toEqual([readFileSync(image, "utf8")]);
+    });
+
+    it("plots the grid by platform and racks in at most ten lines", () => {
+      const { source } = codeCells(executed).find(({ id }) => id === "grid-figure")!;
+      expect(source.split("\n").length).toBeLessThanOrEqual(10);
+      for (const label of ["vsphere", "openstack", "kubevirt", "racks"])
+        expect(figuresOf(shownBy("grid-figure"))[0]).toContain(`>${label}<`);
     });
 
     it("reads one row for each design, whose downtime grows with the repair time of the hall", () => {
@@ -151,7 +150,7 @@ describe("the Python notebook", () => {
     });
 
     it("runs thirty scenarios whose results and verdicts agree with the exact solution", async () => {
-      const rows = await readRows(join(folder, "halls", VERDICTS.file), VERDICTS);
+      const rows = await readRows(join(folder, "python", "results", "halls", VERDICTS.file), VERDICTS);
       expect(rows.length).toBe(30);
       const judged = rows.map((row) => ({ ...row, exact: exactAvailability(row.scenario) }));
       // One or two of thirty 95 % intervals are expected to miss, and a shared seed makes misses cluster.

@@ -57,7 +57,7 @@ exec(compile(ast.Module(body, []), "query", "exec"), names)
 value = eval(compile(ast.Expression(last.value), "query", "eval"), names)
 if hasattr(value, "fetchall"): value = [dict(zip(value.columns, row)) for row in value.fetchall()]
 elif hasattr(value, "to_dicts"): value = value.to_dicts()
-elif hasattr(value, "to_dict"): value = value.to_dict("records")
+elif hasattr(value, "to_dict"): value = value.astype(object).where(value.notna(), None).to_dict("records")
 print(json.dumps(value, default=bytes.decode))
 `;
 
@@ -104,6 +104,14 @@ async function checkPython(code: string): Promise<void> {
     expectDowntime(
       rows.map(({ part, duration_s }) => [part, duration_s]),
       "one",
+    );
+  } else if (code.includes("designs.arrow")) {
+    writeScenario(join(folder, "pair.yaml"), `${twoOfThree()}\nvariants: {later: {warmUp: 1d}}`);
+    await command("compare pair.yaml -n 20 --method plain -o study -q --no-report");
+    const rows = python(code).filter((row) => row.metric === "downtime_per_year" && row.warmUp === 86_400);
+    expectDowntime(
+      rows.map(({ subject, estimate }) => [subject, estimate]),
+      "study/later",
     );
   } else if (code.includes("sweep.arrow")) {
     const [, scenario] = /```yaml\n([\s\S]*?)```/.exec(documentText("docs/guides/sweep.md")) ?? [];

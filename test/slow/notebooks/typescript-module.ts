@@ -20,6 +20,9 @@ const Deno = {
 };
 `;
 
+/** An import as Deno writes it, with the name and the version of a package. */
+export const NPM_IMPORT = /"npm:(@?[^@"]+)@([^"]+)"/g;
+
 const COMPILER_OPTIONS = {
   target: "ES2023",
   lib: ["ES2023"],
@@ -45,7 +48,7 @@ export function compileCells(notebook: Notebook, folder: string): Promise<Finish
     join(folder, "tsconfig.json"),
     JSON.stringify({ compilerOptions: COMPILER_OPTIONS, files: ["cells.ts"] }),
   );
-  writeFileSync(join(folder, "cells.ts"), KERNEL + cells.join("\n"));
+  writeFileSync(join(folder, "cells.ts"), KERNEL + cells.join("\n").replaceAll(NPM_IMPORT, '"$1"'));
   const compiler = join(REPOSITORY, "node_modules", "typescript", "bin", "tsc");
   return finished(spawn(process.execPath, [compiler, "-p", folder]));
 }
