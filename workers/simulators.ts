@@ -9,20 +9,23 @@ import { type ModelTask, runTask, type TaskResult, type WorkerSetup } from "./ta
  * it loads the whole scenario compiler. `branching` receives the simulations for importance sampling.
  */
 export function createTaskHandler(
-  { models, migrations }: WorkerSetup,
+  { models, migrations, overlap = 1 }: WorkerSetup,
   Sampler?: typeof ParameterSampleSimulator,
   branching: BranchingSimulation[] = [],
 ): (task: ModelTask) => TaskResult {
   const plain: Simulation[] = [];
-  let sampled: { model: number; simulator: ParameterSampleSimulator } | undefined;
+  /** The simulators of the latest models with uncertain parameters, the least recently used first. */
+  const sampled = new Map<number, ParameterSampleSimulator>();
   const simulatorFor = ({ model, plan, isTuning }: ModelTask) => {
     // Importance sampling is tuned with all uncertain parameters at their medians.
     if (models[model].unknowns !== undefined && !isTuning) {
       if (Sampler === undefined)
         throw new Error("the parameter sampler was not loaded for a model with uncertain parameters");
-      if (sampled?.model !== model)
-        sampled = { model, simulator: new Sampler(models[model], { migrations }) };
-      return sampled.simulator;
+      const simulator = sampled.get(model) ?? new Sampler(models[model], { migrations });
+      sampled.delete(model);
+      if (sampled.size >= overlap) sampled.delete([...sampled.keys()][0]);
+      sampled.set(model, simulator);
+      return simulator;
     }
     if (plan === undefined) {
       plain[model] ??= new Simulation(models[model], { migrations });

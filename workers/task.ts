@@ -14,6 +14,8 @@ export interface WorkerSetup {
   /** The models that tasks can refer to, such as the variants of a comparison. */
   readonly models: readonly Model[];
   readonly migrations: boolean;
+  /** The number of models whose tasks can alternate. The default is 1. */
+  readonly overlap?: number;
 }
 
 /** The interface that worker tasks need from a simulation, with or without importance sampling. */

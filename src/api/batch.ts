@@ -3,8 +3,8 @@
 import type { BatchMember } from "../analysis/batch/members.ts";
 import { executeBatch } from "../analysis/batch/run-batch.ts";
 import type { Sensitivity } from "../analysis/sweep/sensitivity.ts";
-import { compatibleResult, type Result } from "../compat/api/index.ts";
 import { metricRows } from "../metrics/estimates/metric-rows.ts";
+import type { Result } from "../metrics/estimates/result.ts";
 import type { Progress } from "../runner/pool/progress.ts";
 import { variantFolder } from "../storage/folder/variant-folder.ts";
 import { checkScenario } from "./options.ts";
@@ -14,13 +14,13 @@ import { inFolder, type StudyTables } from "./study.ts";
 
 /** The options of `batch`. Each applies to every scenario. */
 export interface BatchOptions extends Omit<RunOptions, "onProgress"> {
-  /** Called after each batch of replications, with the index of its scenario. */
+  /** Called with the progress and the index of the first unfinished scenario. */
   readonly onProgress?: (progress: Progress, scenario: number) => void;
 }
 
 /** The result of `batch`. */
 export interface Batch extends StudyTables {
-  /** One result per scenario, in the order given. An interrupted batch may have fewer. */
+  /** One result per scenario, without deprecated fields. An interrupted batch may have fewer. */
   readonly runs: readonly Result[];
   /** The main effect of each parameter, if the scenarios form a grid. */
   readonly sensitivity: readonly Sensitivity[];
@@ -49,7 +49,7 @@ export async function batch(
     executeBatch(members, { folder: path, signal, onProgress }),
   );
   return {
-    runs: runs.map(({ result }, i) => compatibleResult(result, members[i].model)),
+    runs: runs.map(({ result }) => result),
     designs: designs?.rows ?? [],
     metrics: runs.flatMap(({ result }, i) => metricRows(result, members[i].model)),
     causes: runs.flatMap(({ result }) => result.causes),

@@ -1,6 +1,7 @@
 /** Assembles the command-line program from its commands, and maps their errors to messages and exit codes. */
 
 import { Command, CommanderError } from "commander";
+import type { LaneTask } from "../analysis/batch/lane-messages.ts";
 import { withLegacyCommands } from "../compat/cli/index.ts";
 import { InputError } from "../input-error.ts";
 import { WorkerError } from "../runner/pool/worker-error.ts";
@@ -96,4 +97,10 @@ export async function runProgram(args: readonly string[]): Promise<void> {
   } catch (error) {
     process.exitCode = reportError(error);
   }
+}
+
+/** The handler of a batch's lanes, which load this bundle because they need most of it. */
+export default async function conductScenario(task: LaneTask): Promise<unknown> {
+  const { runInLane } = await import("../analysis/batch/lane.ts");
+  return runInLane(task, async (folder) => (await import("../report/write.ts")).writeReport(folder));
 }

@@ -1,5 +1,5 @@
 /**
- * Runs the scenarios of a batch one after another. Each is an independent run with its own folder, lock and
+ * Runs the scenarios of a batch, several at a time. Each is an independent run with its own folder, lock and
  * checkpoints. The batch folder adds the request that lists them all, and the combined tables.
  */
 
@@ -7,15 +7,17 @@ import { join } from "node:path";
 import { Runaway } from "../../kernel/runaway.ts";
 import type { Shard } from "../../runner/checkpoints/job.ts";
 import { keyOf, withChecksum } from "../../runner/checkpoints/request.ts";
-import type { MultiRunOptions, RunnerOptions } from "../../runner/options.ts";
-import { executeRun, type RunOutcome } from "../../runner/run.ts";
+import type { MultiRunOptions } from "../../runner/options.ts";
+import type { RunOutcome } from "../../runner/run.ts";
 import { runShard } from "../../runner/run-shard.ts";
 import { closeAndThrow } from "../../storage/closing.ts";
 import { Output } from "../../storage/folder/output.ts";
 import { currentProvenance } from "../../storage/provenance.ts";
 import { REQUEST_FILE, writeJson } from "../../storage/run-folder.ts";
 import { sha256 } from "../../storage/sha256.ts";
+import { LanePool, lanesFor } from "./lane-pool.ts";
 import { type BatchMember, isFinished, prepareFolders, requestFor } from "./members.ts";
+import { BatchProgress, overlapped } from "./overlap.ts";
 import type { BatchRequest } from "./request.ts";
 import { SharedWorkers } from "./shared-workers.ts";
 import { type BatchFindings, storedRun, writeBatchTables } from "./tables.ts";
@@ -24,6 +26,8 @@ export interface BatchSetup extends Pick<MultiRunOptions, "signal" | "onProgress
   readonly folder: string;
   /** Whether to keep the scenarios that are already finished, instead of running them again. */
   readonly resumes?: boolean;
+  /** Whether each scenario's lane also writes its HTML report. */
+  readonly writesReports?: boolean;
 }
 
 export interface BatchOutcome extends Partial<BatchFindings> {
@@ -39,32 +43,54 @@ export interface BatchOutcome extends Partial<BatchFindings> {
  */
 export function executeBatch(members: readonly BatchMember[], options: BatchSetup): Promise<BatchOutcome> {
   const { folder, signal, resumes = false } = options;
-  return withBatchFolder(members, options, "result", async (output, request, optionsFor) => {
-    const runs: (RunOutcome & { folder: string })[] = [];
-    for (const [i, member] of members.entries()) {
-      if (i > 0 && signal?.aborted) break;
-      const path = join(folder, member.folder);
-      const outcome =
-        resumes && isFinished(folder, member)
-          ? { result: (await storedRun(path)).result, replaced: false }
-          : await executeRun(member.scenario, member.model, await optionsFor(member)).catch(naming(member));
-      runs.push({ ...outcome, folder: path });
-    }
+  return withBatchFolder(members, options, "result", async (output, request) => {
+    const runs = await runMembers(members, options);
     const interrupted = signal?.aborted ?? false;
-    const count = runs.filter(({ result }) => result.run.replications.finished > 0).length;
-    if (count === 0 || (interrupted && resumes)) return { runs, isPublished: false };
+    const written = members.filter((_, i) => runs[i]?.result.run.replications.finished > 0);
+    if (written.length === 0 || (interrupted && resumes)) return { runs, isPublished: false };
     writeJson(output.staged, REQUEST_FILE, request);
     const findings = await writeBatchTables(output.staged, {
       folder,
-      members: members.slice(0, count).map((member) => member.folder),
+      members: written.map((member) => member.folder),
       version: request.quorate,
-      not_run: members.slice(count).map(({ model }) => model.name),
+      not_run: members.filter((member) => !written.includes(member)).map(({ model }) => model.name),
       interrupted,
     });
     output.publish();
     if (!interrupted) output.removeUnfinished((name) => name === REQUEST_FILE);
     return { runs, isPublished: true, ...findings };
   });
+}
+
+async function runMembers(
+  members: readonly BatchMember[],
+  options: BatchSetup,
+): Promise<BatchOutcome["runs"]> {
+  const { signal, resumes, writesReports: writesReport = false } = options;
+  const count = Math.min(members.length, lanesFor(members[0].options.workers));
+  const workers = new SharedWorkers(members, signal, count);
+  const progress = new BatchProgress(members.length, options.onProgress);
+  let lanes: LanePool | undefined;
+  const outcomeOf = async (member: BatchMember, i: number, folder: string): Promise<RunOutcome> => {
+    if (resumes && isFinished(options.folder, member))
+      return { result: (await storedRun(folder)).result, replaced: false };
+    lanes ??= new LanePool(count);
+    const pool = lanes;
+    return workers.use(member, (runner) =>
+      pool.conduct(member, { folder, runner, writesReport, signal, onProgress: progress.of(i) }),
+    );
+  };
+  const runMember = async (i: number): Promise<BatchOutcome["runs"][number]> => {
+    const folder = join(options.folder, members[i].folder);
+    const outcome = await outcomeOf(members[i], i, folder).catch(naming(members[i]));
+    progress.finish(i);
+    return { ...outcome, folder };
+  };
+  try {
+    return await overlapped(members.length, count, runMember, signal);
+  } finally {
+    await Promise.all([workers.close(), lanes?.close()]);
+  }
 }
 
 /**
@@ -76,25 +102,34 @@ export function executeBatchShard(
   part: Shard,
   options: BatchSetup,
 ): Promise<boolean> {
-  return withBatchFolder(members, options, "part", async (_output, _request, optionsFor) => {
-    for (const member of members) {
-      if (options.signal?.aborted) break;
-      const runOptions = await optionsFor(member);
-      const replications = Number(runOptions.replications);
-      await runShard("run", [member], { ...runOptions, replications, part }).catch(naming(member));
+  const { signal } = options;
+  return withBatchFolder(members, options, "part", async () => {
+    const workers = new SharedWorkers(members, signal);
+    const progress = new BatchProgress(members.length, options.onProgress);
+    try {
+      for (const [i, member] of members.entries()) {
+        if (signal?.aborted) break;
+        const folder = join(options.folder, member.folder);
+        const replications = Number(member.options.replications);
+        const own = { ...member.options, folder, replications, part, signal, onProgress: progress.of(i) };
+        await workers
+          .use(member, (runner) => runShard("run", [member], { ...own, runner }))
+          .catch(naming(member));
+        progress.finish(i);
+      }
+    } finally {
+      await workers.close();
     }
-    return !options.signal?.aborted;
+    return !signal?.aborted;
   });
 }
-
-type OptionsFor = (member: BatchMember) => Promise<RunnerOptions & { readonly folder: string }>;
 
 /** Locks the batch folder, checks the scenarios' folders and saves the request, and then calls `work`. */
 async function withBatchFolder<T>(
   members: readonly BatchMember[],
-  { folder, signal, onProgress }: BatchSetup,
+  { folder }: BatchSetup,
   makes: "result" | "part",
-  work: (output: Output, request: BatchRequest, optionsFor: OptionsFor) => Promise<T>,
+  work: (output: Output, request: BatchRequest) => Promise<T>,
 ): Promise<T> {
   const request: BatchRequest = {
     ...currentProvenance(members[0].options.version),
@@ -103,24 +138,12 @@ async function withBatchFolder<T>(
   };
   const key = sha256(request.runs.map((run) => keyOf(run.request))).slice(0, 16);
   const output = await Output.openBatch(folder, { makes, key });
-  const workers = new SharedWorkers(members, signal);
   let value: T;
   try {
     prepareFolders(folder, members, makes === "part");
     const extending = members.some(({ options }) => options.resumes);
     writeJson(output.unfinished, REQUEST_FILE, withChecksum({ ...request, extends: extending }));
-    value = await work(output, request, async (member) => ({
-      ...member.options,
-      folder: join(folder, member.folder),
-      runner: await workers.runnerFor(member),
-      signal,
-      onProgress: (progress) => {
-        const index = members.indexOf(member);
-        const { overall: own } = progress;
-        const overall = own && ((): number => (index + own()) / members.length);
-        onProgress?.({ ...progress, overall }, index);
-      },
-    })).finally(() => workers.close());
+    value = await work(output, request);
   } catch (error) {
     return closeAndThrow(output, error);
   }

@@ -14,35 +14,54 @@ interface PooledScenario {
   readonly options: Pick<RunnerOptions, "workers" | "migrations">;
 }
 
-/** The worker threads for scenarios that run one after another. Its creator must call `close`. */
+/** The worker threads for scenarios that start in order. Its creator must call `close`. */
 export class SharedWorkers {
   readonly #scenarios: readonly PooledScenario[];
   readonly #signal: AbortSignal | undefined;
+  readonly #overlap: number;
   #served: readonly PooledScenario[] = [];
   #pool: ReplicationPool | undefined;
+  /** The work that uses the current pool. It never rejects. */
+  #uses: Promise<unknown>[] = [];
+  /** Resolves when the latest caller of `use` has its runner. */
+  #turn: Promise<unknown> = Promise.resolve();
 
-  constructor(scenarios: readonly PooledScenario[], signal: AbortSignal | undefined) {
+  /** At most `overlap` scenarios run at a time. */
+  constructor(scenarios: readonly PooledScenario[], signal: AbortSignal | undefined, overlap = 1) {
     this.#scenarios = scenarios;
     this.#signal = signal;
+    this.#overlap = overlap;
   }
 
-  /** Returns the runner for `scenario`. If necessary, starts threads for it and the scenarios that follow. */
-  async runnerFor(scenario: PooledScenario): Promise<PooledRunner> {
-    if (this.#pool === undefined || !this.#served.includes(scenario)) {
-      await this.close();
-      const { workers, migrations } = scenario.options;
-      this.#served = this.#scenarios
-        .slice(this.#scenarios.indexOf(scenario))
-        .filter(({ options }) => options.migrations === migrations)
-        .slice(0, MODELS_MAX);
-      const models = this.#served.map(({ model }) => model);
-      this.#pool = new ReplicationPool({ models, migrations }, { workers, signal: this.#signal });
-    }
-    return this.#pool.runner(this.#served.indexOf(scenario));
+  /** Calls `work` with the runner for `scenario`. If that needs new threads, the earlier work ends first. */
+  async use<T>(scenario: PooledScenario, work: (runner: PooledRunner) => Promise<T>): Promise<T> {
+    const started = this.#turn.then(async () => {
+      const pool = await this.#poolFor(scenario);
+      const value = work(pool.runner(this.#served.indexOf(scenario)));
+      this.#uses.push(value.catch(() => {}));
+      return { value };
+    });
+    this.#turn = started.catch(() => {});
+    return (await started).value;
   }
 
   async close(): Promise<void> {
     await this.#pool?.close();
     this.#pool = undefined;
+  }
+
+  /** If necessary, starts threads for `scenario` and the scenarios that follow. */
+  async #poolFor(scenario: PooledScenario): Promise<ReplicationPool> {
+    if (this.#pool !== undefined && this.#served.includes(scenario)) return this.#pool;
+    await Promise.all(this.#uses.splice(0));
+    await this.close();
+    const { workers, migrations } = scenario.options;
+    this.#served = this.#scenarios
+      .slice(this.#scenarios.indexOf(scenario))
+      .filter(({ options }) => options.migrations === migrations)
+      .slice(0, MODELS_MAX);
+    const setup = { models: this.#served.map(({ model }) => model), migrations, overlap: this.#overlap };
+    this.#pool = new ReplicationPool(setup, { workers, signal: this.#signal });
+    return this.#pool;
   }
 }

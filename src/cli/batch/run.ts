@@ -29,7 +29,8 @@ export async function runBatchAndReport(
       folder,
       resumes: options.resumes,
       signal: interrupt.signal,
-      onProgress: (now, i) => show(now, progressLabel(members, i)),
+      writesReports: options.report,
+      onProgress: options.quiet ? undefined : (now, i) => show(now, progressLabel(members, i)),
     }),
   ).finally(interrupt.finish);
   if (isPublished || shouldPrintResult(interrupt, options))

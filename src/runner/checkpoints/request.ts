@@ -98,7 +98,14 @@ export function requestHead(
     ...currentProvenance(version),
     command,
     scenarios: scenarios.map(
-      ({ values: _values, defaultRates: _rates, warnings: _warnings, ...scenario }) => scenario,
+      ({
+        values: _values,
+        defaultRates: _rates,
+        warnings: _warnings,
+        gaps: _gaps,
+        imported: _imported,
+        ...scenario
+      }) => scenario,
     ),
   };
 }

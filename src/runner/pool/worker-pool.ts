@@ -1,5 +1,7 @@
 /** Starts and stops the worker threads that the pools share. Each thread has a separate simulation. */
+
 import { channel } from "node:diagnostics_channel";
+import type { MessagePort } from "node:worker_threads";
 import { Piscina } from "piscina";
 import type { TaskFailure } from "../../../workers/task.ts";
 import { Runaway } from "../../kernel/runaway.ts";
@@ -17,6 +19,8 @@ export interface PoolOptions {
   readonly workers: number;
   /** An abort signal that closes the pool as soon as it fires. */
   readonly signal?: AbortSignal;
+  /** The most tasks that a thread holds at a time. */
+  readonly tasksPerThread?: number;
 }
 
 /**
@@ -35,8 +39,12 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
   /** The loss of a thread, with which all unfinished and later tasks are rejected. */
   #failure: WorkerError | undefined;
 
-  /** Starts a thread that runs the module `file` in workers/. Each thread receives `setup` once. */
-  constructor(file: string, setup: unknown, { workers, signal }: PoolOptions) {
+  /** Starts a thread that runs the default export of the bundle `file`. Each thread receives `setup` once. */
+  constructor(
+    file: string,
+    setup: unknown,
+    { workers, signal, tasksPerThread = TASKS_PER_THREAD }: PoolOptions,
+  ) {
     this.workers = workers;
     this.#piscina = new Piscina({
       filename: packagePath("dist/node/main.cjs"),
@@ -46,8 +54,8 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
       maxThreads: 1,
       // An idle thread stays, because a new one would have to optimize the engine again.
       idleTimeout: Infinity,
-      concurrentTasksPerWorker: TASKS_PER_THREAD,
-      loadBalancer: (_, threads) => this.#choose(threads),
+      concurrentTasksPerWorker: tasksPerThread,
+      loadBalancer: (_, threads) => this.#choose(threads, tasksPerThread),
     });
     // piscina emits this event for a thread that fails without a task.
     this.#piscina.on("error", (error: Error) => this.#fail(error));
@@ -64,13 +72,13 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
    * Runs `task` on a thread. An error loses its class when sent between threads. So if the task throws, this
    * method creates an error of the right class and throws that.
    */
-  async run(task: Task): Promise<Value> {
+  async run(task: Task, transferList?: MessagePort[]): Promise<Value> {
     this.checkOpen();
     const { options } = this.#piscina;
     // piscina reads this limit whenever a task has to wait.
     options.maxThreads = Math.max(options.maxThreads, Math.min(this.workers, this.threadsWanted(task)));
     TASKS.publish({ task });
-    const result = await this.#piscina.run(task).catch((error: Error) => {
+    const result = await this.#piscina.run(task, { transferList }).catch((error: Error) => {
       this.#fail(error);
       throw this.#failure ?? error;
     });
@@ -118,8 +126,11 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
    * Returns the thread with the fewest tasks. The oldest wins a tie, because its code is best optimized. Null
    * makes the task wait, and starts another thread if the limit allows.
    */
-  #choose<Thread extends { readonly currentUsage: number }>(threads: readonly Thread[]): Thread | null {
-    const limit = this.#piscina.threads.length < this.#piscina.maxThreads ? 1 : TASKS_PER_THREAD;
+  #choose<Thread extends { readonly currentUsage: number }>(
+    threads: readonly Thread[],
+    most: number,
+  ): Thread | null {
+    const limit = this.#piscina.threads.length < this.#piscina.maxThreads ? 1 : most;
     const available = threads.filter(({ currentUsage }) => currentUsage < limit);
     return available.sort((a, b) => a.currentUsage - b.currentUsage)[0] ?? null;
   }

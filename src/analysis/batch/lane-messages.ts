@@ -1,0 +1,46 @@
+/**
+ * Defines the messages between the main thread and a lane. A lane is a thread that conducts one scenario of
+ * a batch at a time: it plans, estimates and writes, while the shared workers simulate.
+ */
+import type { MessagePort } from "node:worker_threads";
+import type { TaskFailure } from "../../../workers/task.ts";
+import type { Request } from "../../runner/checkpoints/request.ts";
+import type { Progress } from "../../runner/pool/progress.ts";
+import type { BatchMember } from "./members.ts";
+
+export interface LaneTask {
+  readonly request: Request;
+  readonly options: BatchMember["options"] & { readonly folder: string };
+  readonly writesReport: boolean;
+  readonly reportsProgress: boolean;
+  /** Carries `LaneMessage` to the main thread, and `MainMessage` back. */
+  readonly port: MessagePort;
+}
+
+export interface LaneFailure extends TaskFailure {
+  readonly isAboutResults: boolean;
+  /** The code of a system error. */
+  readonly code: string;
+}
+
+export type RunnerMethod = "run" | "placements" | "survey" | "record";
+
+/** A `Progress` whose functions are replaced by their values. */
+export interface ProgressValues extends Omit<Progress, "current" | "overall" | "provisional"> {
+  readonly current: ReturnType<NonNullable<Progress["current"]>>;
+  readonly overall: number | undefined;
+  readonly provisional: readonly string[] | undefined;
+}
+
+export type LaneMessage =
+  | { readonly kind: "call"; readonly id: number; readonly method: RunnerMethod; readonly argument: unknown }
+  | { readonly kind: "progress"; readonly progress: ProgressValues };
+
+export type MainMessage =
+  | { readonly kind: "abort" }
+  | {
+      readonly kind: "answer";
+      readonly id: number;
+      readonly threads: number;
+      readonly result: { readonly ok: true; readonly value: unknown } | TaskFailure;
+    };

@@ -1,0 +1,122 @@
+/** Starts the lanes of a batch, and connects them to the shared workers. */
+import { MessageChannel, type MessagePort } from "node:worker_threads";
+import type { PathRequest } from "../../../workers/sample-paths.ts";
+import { type ReplicationTask, toTaskFailure } from "../../../workers/task.ts";
+import type { Model } from "../../model/model.ts";
+import type { RunnerOptions } from "../../runner/options.ts";
+import type { Progress } from "../../runner/pool/progress.ts";
+import type { PooledRunner } from "../../runner/pool/replication-pool.ts";
+import { WorkerPool } from "../../runner/pool/worker-pool.ts";
+import type { RunOutcome } from "../../runner/run.ts";
+import { ResultsError } from "../../storage/results-error.ts";
+import type { LaneFailure, LaneMessage, LaneTask, MainMessage, ProgressValues } from "./lane-messages.ts";
+import { type BatchMember, requestFor } from "./members.ts";
+
+/** Each lane holds the accumulators of one scenario, so this bounds the memory of a batch. */
+const LANES_MAX = 8;
+
+/** Returns how many scenarios run at a time. About half of a short run is serial, so a lane feeds two workers. */
+export function lanesFor(workers: number): number {
+  return Math.min(LANES_MAX, 1 + Math.floor(workers / 2));
+}
+
+export interface LaneOptions extends Pick<RunnerOptions, "signal" | "onProgress"> {
+  readonly folder: string;
+  readonly runner: PooledRunner;
+  readonly writesReport: boolean;
+}
+
+/** An interruption does not close this pool, because each lane still writes its finished replications. */
+export class LanePool extends WorkerPool<LaneTask, RunOutcome, LaneFailure> {
+  constructor(lanes: number) {
+    super("program", undefined, { workers: lanes, tasksPerThread: 1 });
+  }
+
+  /** Runs `member` like `executeRun`, and rejects with the same errors. */
+  async conduct(member: BatchMember, options: LaneOptions): Promise<RunOutcome> {
+    const { folder, runner, writesReport, signal, onProgress } = options;
+    const { port1: port, port2: lanePort } = new MessageChannel();
+    const abort = (): void => send(port, { kind: "abort" });
+    if (signal?.aborted) abort();
+    signal?.addEventListener("abort", abort);
+    // An error loses its class on the way to the lane and back, so the original is kept.
+    let original: unknown;
+    const fail = (error: unknown): void => {
+      if (!signal?.aborted) original ??= error;
+    };
+    port.on("message", async (message: LaneMessage) => {
+      try {
+        if (message.kind === "progress") return onProgress?.(progressOf(message.progress));
+        const value = await answerTo(message, runner, member.model);
+        send(port, {
+          kind: "answer",
+          id: message.id,
+          threads: runner.threads(),
+          result: { ok: true, value },
+        });
+      } catch (error) {
+        fail(error);
+        if (message.kind === "progress") return abort();
+        send(port, {
+          kind: "answer",
+          id: message.id,
+          threads: runner.threads(),
+          result: toTaskFailure(error),
+        });
+      }
+    });
+    const task = {
+      request: requestFor(member),
+      options: { ...member.options, folder },
+      writesReport,
+      reportsProgress: onProgress !== undefined,
+      port: lanePort,
+    };
+    try {
+      const outcome = await this.run(task, [lanePort]);
+      if (outcome.result.run.interrupted && original !== undefined) throw original;
+      return outcome;
+    } catch (error) {
+      throw original ?? error;
+    } finally {
+      signal?.removeEventListener("abort", abort);
+      port.close();
+    }
+  }
+
+  protected errorOf({ message, isAboutResults, code }: LaneFailure): Error {
+    return isAboutResults ? new ResultsError(message) : Object.assign(new Error(message), code && { code });
+  }
+}
+
+function send(port: MessagePort, message: MainMessage): void {
+  port.postMessage(message);
+}
+
+function answerTo(
+  { method, argument }: Extract<LaneMessage, { kind: "call" }>,
+  runner: PooledRunner,
+  model: Model,
+): Promise<unknown> {
+  switch (method) {
+    case "run":
+      return runner.run(argument as ReplicationTask);
+    case "placements":
+      return runner.placements(argument as number);
+    case "survey":
+      return runner.survey();
+    case "record": {
+      const request = argument as PathRequest;
+      return runner.record({ ...request, model: request.model ?? model });
+    }
+  }
+}
+
+function progressOf({ current, overall, provisional, ...counts }: ProgressValues): Progress {
+  return {
+    ...counts,
+    current: () => current,
+    ...(overall !== undefined && { overall: () => overall }),
+    ...(provisional !== undefined && { provisional: () => provisional }),
+  };
+}

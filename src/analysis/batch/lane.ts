@@ -1,0 +1,117 @@
+/** Conducts one scenario of a batch inside a lane. */
+import { join } from "node:path";
+import type { MessagePort } from "node:worker_threads";
+import { toTaskFailure } from "../../../workers/task.ts";
+import { Runaway } from "../../kernel/runaway.ts";
+import type { Model } from "../../model/model.ts";
+import type { Progress } from "../../runner/pool/progress.ts";
+import type { PooledRunner } from "../../runner/pool/replication-pool.ts";
+import { executeRun, type RunOutcome } from "../../runner/run.ts";
+import { runScenario } from "../../runner/stored/scenario.ts";
+import { compile, parseScenario } from "../../scenario/index.ts";
+import { codeOf, ResultsError } from "../../storage/results-error.ts";
+import { SCENARIO_FILE } from "../../storage/run-folder.ts";
+import type {
+  LaneFailure,
+  LaneMessage,
+  LaneTask,
+  MainMessage,
+  ProgressValues,
+  RunnerMethod,
+} from "./lane-messages.ts";
+
+/** The least time between two reports of progress, and between two running estimates, in milliseconds. */
+const PROGRESS_MS = 100;
+const ESTIMATE_MS = 1000;
+
+/** Runs the scenario, and returns any error as data. `writeReport` receives the finished results folder. */
+export async function runInLane(
+  { request, options, writesReport, reportsProgress, port }: LaneTask,
+  writeReport: (folder: string) => Promise<unknown>,
+): Promise<{ readonly ok: true; readonly value: RunOutcome } | LaneFailure> {
+  try {
+    const [{ text, changes, name, files, variant, file }] = request.scenarios;
+    const resolved = parseScenario(
+      text,
+      join(options.folder, SCENARIO_FILE),
+      { ...changes, name },
+      files,
+      variant,
+    );
+    const model: Model = request.metrics_only
+      ? { ...compile(resolved), isMetricsOnly: true }
+      : compile(resolved);
+    const { runner, signal } = connect(port, model, options.workers);
+    const onProgress = reportsProgress ? progressSender(port) : undefined;
+    const value = await executeRun(runScenario(resolved, model, file), model, {
+      ...options,
+      runner,
+      signal,
+      onProgress,
+    });
+    // The command writes any missing report again, and states the error then.
+    if (writesReport && !signal.aborted) await writeReport(options.folder).catch(() => {});
+    return { ok: true, value };
+  } catch (error) {
+    return { ...toTaskFailure(error), isAboutResults: error instanceof ResultsError, code: codeOf(error) };
+  } finally {
+    port.close();
+  }
+}
+
+type Answer = Extract<MainMessage, { kind: "answer" }>["result"];
+
+/** Returns a runner that asks the main thread for the shared workers, and the batch's abort signal. */
+function connect(
+  port: MessagePort,
+  model: Model,
+  workers: number,
+): { runner: PooledRunner; signal: AbortSignal } {
+  const controller = new AbortController();
+  const pending = new Map<number, (answer: Answer) => void>();
+  let calls = 0;
+  let threads = 1;
+  port.on("message", (message: MainMessage) => {
+    if (message.kind === "abort") return controller.abort();
+    threads = message.threads;
+    pending.get(message.id)?.(message.result);
+    pending.delete(message.id);
+  });
+  const call = async <T>(method: RunnerMethod, argument?: unknown): Promise<T> => {
+    const id = calls++;
+    port.postMessage({ kind: "call", id, method, argument } satisfies LaneMessage);
+    const answer = await new Promise<Answer>((resolve) => pending.set(id, resolve));
+    if (answer.ok) return answer.value as T;
+    throw answer.isRunaway ? new Runaway(answer.message) : new Error(answer.message);
+  };
+  const runner: PooledRunner = {
+    workers,
+    threads: () => threads,
+    run: (task) => call("run", task),
+    placements: (count) => call("placements", count),
+    survey: () => call("survey"),
+    // The workers already have the scenario's own model.
+    record: (request) =>
+      call("record", { ...request, model: request.model === model ? undefined : request.model }),
+  };
+  return { runner, signal: controller.signal };
+}
+
+function progressSender(port: MessagePort): (progress: Progress) => void {
+  let [sent, estimated] = [-Infinity, -Infinity];
+  let estimates: Pick<ProgressValues, "current" | "provisional"> = {
+    current: undefined,
+    provisional: undefined,
+  };
+  return ({ current, overall, provisional, ...counts }) => {
+    const now = performance.now();
+    if (now - sent < PROGRESS_MS && counts.done < counts.of) return;
+    sent = now;
+    if (now - estimated >= ESTIMATE_MS && current !== undefined) {
+      estimated = now;
+      estimates = { current: current(), provisional: provisional?.() };
+    }
+    const progress = { ...counts, ...estimates, overall: overall?.() };
+    port.postMessage({ kind: "progress", progress } satisfies LaneMessage);
+  };
+}

@@ -1,0 +1,72 @@
+/** Schedules the scenarios of a batch, several at a time, and merges their progress. */
+import type { MultiRunOptions } from "../../runner/options.ts";
+import type { Progress } from "../../runner/pool/progress.ts";
+
+/** The time before each further lane starts, in milliseconds. A shorter batch would not repay its startup. */
+const LANE_DELAY_MS = 500;
+
+/**
+ * Calls `work` with the indexes below `count`, in order and at most `lanes` at a time. Returns the values of
+ * those that started: an interruption or a failure lets no further one start, except for the first. After
+ * the running ones have ended, rejects with the error of the lowest index.
+ */
+export async function overlapped<T>(
+  count: number,
+  lanes: number,
+  work: (index: number) => Promise<T>,
+  signal: AbortSignal | undefined,
+): Promise<T[]> {
+  const started: Promise<T>[] = [];
+  const ended = new AbortController();
+  const mayStart = (): boolean =>
+    started.length === 0 || (started.length < count && !signal?.aborted && !ended.signal.aborted);
+  const runLane = async (lane: number): Promise<void> => {
+    if (lane > 0) await delay(lane * LANE_DELAY_MS, ended.signal);
+    while (mayStart()) {
+      const running = work(started.length);
+      started.push(running);
+      await running.catch(() => ended.abort());
+    }
+    ended.abort();
+  };
+  await Promise.all(Array.from({ length: lanes }, (_, lane) => runLane(lane)));
+  return Promise.all(started);
+}
+
+/** Resolves after `ms` milliseconds, or as soon as `signal` fires. */
+function delay(ms: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, ms);
+    signal.addEventListener("abort", () => resolve(clearTimeout(timer)));
+  });
+}
+
+/** Reports the progress of the first unfinished scenario, with the share of the whole batch that is done. */
+export class BatchProgress {
+  readonly #report: MultiRunOptions["onProgress"];
+  readonly #shares: (() => number)[];
+  readonly #isFinished: boolean[];
+
+  constructor(count: number, report: MultiRunOptions["onProgress"]) {
+    this.#report = report;
+    this.#shares = Array.from({ length: count }, () => () => 0);
+    this.#isFinished = new Array<boolean>(count).fill(false);
+  }
+
+  /** Returns the callback for the scenario `index`, or undefined if nobody listens. */
+  of(index: number): ((progress: Progress) => void) | undefined {
+    const report = this.#report;
+    if (report === undefined) return undefined;
+    const overall = (): number => this.#shares.reduce((sum, share) => sum + share(), 0) / this.#shares.length;
+    return (progress) => {
+      if (progress.overall !== undefined) this.#shares[index] = progress.overall;
+      if (index === this.#isFinished.indexOf(false))
+        report({ ...progress, overall: progress.overall && overall }, index);
+    };
+  }
+
+  finish(index: number): void {
+    this.#shares[index] = () => 1;
+    this.#isFinished[index] = true;
+  }
+}
