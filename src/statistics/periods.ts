@@ -76,6 +76,12 @@ const REFINEMENT = 4;
 
 const ROUNDING = 1e-12;
 
+/** A distribution has a step where its second difference exceeds this share of its smaller tail. */
+const STEP_SHARE = 0.02;
+const STEP_MIN = 1e-6;
+/** The relative distance from a step at which the grid is accurate again. */
+const STEP_REACH = 5 / CELLS;
+
 const METHOD = "put together from episodes as they come at random, delta method on the logit";
 
 export class Periods {
@@ -97,6 +103,28 @@ export class Periods {
    * interval.
    */
   upTo(level: number, confidence: number): Interval {
+    const smooth = this.#smoothUpTo(level, confidence);
+    if (!this.#hasStepAt(level)) return smooth;
+    // The grid cannot tell on which side of `level` the step lies, so the interval covers both.
+    const [below, above] = [1 - STEP_REACH, 1 + STEP_REACH].map((factor) =>
+      this.#smoothUpTo(factor * level, confidence),
+    );
+    const estimate = Math.min(above.estimate, Math.max(below.estimate, smooth.estimate));
+    const bounds = [below.lower, below.upper, above.lower, above.upper];
+    return this.#interval(estimate, Math.min(...bounds), Math.max(...bounds), confidence);
+  }
+
+  /** Returns whether a frequent total, such as three repairs of a fixed length, lies close to `level`. */
+  #hasStepAt(level: number): boolean {
+    if (level === 0 || this.#data.episodes.amounts.length === 0) return false;
+    const { total } = this.#cdfsUpTo(level);
+    const limit = Math.max(STEP_MIN, STEP_SHARE * Math.min(total[CELLS], 1 - total[CELLS]));
+    return [CELLS - 2, CELLS - 1].some(
+      (cell) => Math.abs(total[cell + 1] - 2 * total[cell] + total[cell - 1]) > limit,
+    );
+  }
+
+  #smoothUpTo(level: number, confidence: number): Interval {
     const share = this.shareAt(level);
     // If all periods or none have a downtime of at most `level`, there is no variance to build an interval
     // from. The rule of three (about 3 / replications at 95 % confidence) then gives the interval's width.
