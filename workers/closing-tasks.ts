@@ -5,6 +5,7 @@
 
 import type { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { type SurveyedOutage, surveyOutages } from "../src/engine/rare-events/outage-survey.ts";
+import { type UnluckyPlacements, unluckyPlacements } from "../src/engine/rare-events/unlucky-placements.ts";
 import { type SampledPlacement, sampledPlacements } from "../src/engine/trials/sampled-placements.ts";
 import type { Model } from "../src/model/model.ts";
 import { structureOf } from "../src/model/structure.ts";
@@ -14,7 +15,7 @@ import { type TaskFailure, toTaskFailure } from "./task.ts";
 /** A task for the model with index `model` in the worker setup. */
 export type ClosingTask = { readonly model: number } & (
   | { readonly kind: "placements"; readonly count: number }
-  | { readonly kind: "survey" }
+  | { readonly kind: "survey" | "unlucky" }
   | {
       readonly kind: "path";
       /** The request has a model only if uncertain parameters make it differ from the one in the setup. */
@@ -22,7 +23,12 @@ export type ClosingTask = { readonly model: number } & (
     }
 );
 
-export type ClosingValue = readonly SampledPlacement[] | readonly SurveyedOutage[] | RecordedPath | undefined;
+export type ClosingValue =
+  | readonly SampledPlacement[]
+  | readonly SurveyedOutage[]
+  | readonly UnluckyPlacements[]
+  | RecordedPath
+  | undefined;
 
 /** Runs `task` for `model`. `branching` returns the thread's simulation of that model. */
 export function runClosingTask(
@@ -33,6 +39,7 @@ export function runClosingTask(
   try {
     if (task.kind === "placements") return { ok: true, value: sampledPlacements(model, task.count) };
     if (task.kind === "survey") return { ok: true, value: surveyOutages(structureOf(model)) };
+    if (task.kind !== "path") return { ok: true, value: unluckyPlacements(model) };
     const request = { ...task.request, model: task.request.model ?? model };
     const path = findPath(request, request.model === model ? branching : undefined);
     return { ok: true, value: path && recordPath(request.model, path) };

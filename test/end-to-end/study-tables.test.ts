@@ -84,6 +84,24 @@ test.each(["plain -n 2000", "forced -n 200"])(
   },
 );
 
+ciTest.each([
+  ["2.93h", 5 / Math.E ** 2],
+  ["2.92h", 19 / 3 / Math.E ** 2],
+])(
+  "the chance of meeting an SLO covers the truth if three repairs of %s are close to its budget",
+  async (repair, exact) => {
+    // Two outages are expected in a year, and the error budget is 8.76 h.
+    const text = BASE.replace("1y, repair: 1h", `0.5y, repair: ${repair}`).replace("99.97%", "99.9%");
+    writeScenario(inFolder("close.yaml"), text);
+    await run("run close.yaml -n 400 -q --no-report -o out");
+    const { lower, upper } = rows("out/metrics.arrow").find(
+      ({ metric }) => metric === "chance_of_meeting_objective",
+    );
+    // An outage cannot begin during a repair, which shifts the Poisson shares by about 0.001.
+    expect([lower < exact + 0.002, upper > exact - 0.002]).toEqual([true, true]);
+  },
+);
+
 test.each([
   ["run one.yaml three.yaml -o out", "out", ["one", "three"]],
   ["compare both.yaml -o out", "out", ["both", "three"]],
@@ -181,6 +199,18 @@ test.each([
   const error = await sweep(loadScenario(inFolder("one.yaml")), options as never).catch((thrown) => thrown);
   expect(error).toBeInstanceOf(RangeError);
   expect(error.message).toMatch(message);
+});
+
+ciTest("overlapping scenarios give the same tables as one at a time, and as single runs", async () => {
+  const files = "one.yaml three.yaml both.yaml";
+  await run(`run ${files} -n 60 -q -w 1 -o serial`);
+  await run(`run ${files} -n 60 -q -w 4 -o overlapping`);
+  await run("run three.yaml -n 60 -q -o single");
+  const bytes = (path: string) => readFileSync(inFolder(path)).toString("hex");
+  for (const file of ["metrics.arrow", "causes.arrow", "designs.arrow", "both/outages.arrow"])
+    expect(bytes(`overlapping/${file}`), file).toBe(bytes(`serial/${file}`));
+  for (const file of ["outages.arrow", "years.arrow", "resolved.json", "worst.json"])
+    expect(bytes(`overlapping/three/${file}`), file).toBe(bytes(`single/${file}`));
 });
 
 ciTest("a batch that forms a grid says which parameter matters", async () => {

@@ -104,7 +104,8 @@ function answerTo(
     case "placements":
       return runner.placements(argument as number);
     case "survey":
-      return runner.survey();
+    case "searchUnlucky":
+      return runner[method]();
     case "record": {
       const request = argument as PathRequest;
       return runner.record({ ...request, model: request.model ?? model });

@@ -86,10 +86,12 @@ function connect(
   };
   const runner: PooledRunner = {
     workers,
+    isShared: true,
     threads: () => threads,
     run: (task) => call("run", task),
     placements: (count) => call("placements", count),
     survey: () => call("survey"),
+    searchUnlucky: () => call("searchUnlucky"),
     // The workers already have the scenario's own model.
     record: (request) =>
       call("record", { ...request, model: request.model === model ? undefined : request.model }),

@@ -95,7 +95,9 @@ export function mergedWarning(
     others.map(({ warning }) => warning),
   );
   const isEverywhere = new Set(others.map(({ scenario }) => scenario)).size === all.length;
-  const where = isEverywhere ? "every scenario" : scenarioList(others, all);
+  const isRest =
+    new Set(group.map(({ scenario }) => scenario)).size === all.length && others.length > SEPARATE_MAX;
+  const where = isEverywhere ? "every scenario" : isRest ? "all others" : scenarioList(others, all);
   return { scope: scenarioList(alike, all), text: `${text} The same holds in ${where}, ${difference}.` };
 }
 

@@ -12,6 +12,7 @@ import {
 } from "../../../workers/task.ts";
 import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
 import type { SurveyedOutage } from "../../engine/rare-events/outage-survey.ts";
+import type { UnluckyPlacements } from "../../engine/rare-events/unlucky-placements.ts";
 import type { SampledPlacement } from "../../engine/trials/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
 import { OutageSurveys } from "./outage-surveys.ts";
@@ -23,12 +24,16 @@ type ReplicationFailure = TaskFailure & { readonly replication?: number };
 
 /** The threads of a pool as one model uses them, for its replications and for the work after them. */
 export interface PooledRunner extends ReplicationRunner {
+  /** Set if the scenarios of a batch share the threads. */
+  readonly isShared?: true;
   /** Returns the number of threads that the pool has started. */
   threads(): number;
   /** Returns the first `count` of the placements that the warnings examine. */
   placements(count: number): Promise<readonly SampledPlacement[]>;
   /** Returns the outages that the failures of the model can cause, with their expected numbers. */
   survey(): Promise<SurveyedOutage[]>;
+  /** Searches for the unlucky placements of the model. */
+  searchUnlucky(): Promise<UnluckyPlacements[]>;
   /** Finds and records a sample path. Resolves to undefined if there is no such branch. */
   record(request: PathRequest): Promise<RecordedPath | undefined>;
 }
@@ -64,6 +69,7 @@ export class ReplicationPool extends WorkerPool<
           this.#models[model],
           () => this.run({ kind: "survey", model }) as Promise<SurveyedOutage[]>,
         ),
+      searchUnlucky: () => this.run({ kind: "unlucky", model }) as Promise<UnluckyPlacements[]>,
       record: (request) => {
         const sampled = request.model === this.#models[model] ? undefined : request.model;
         const recorded = this.run({ kind: "path", model, request: { ...request, model: sampled } });

@@ -3,8 +3,10 @@
  * run.json. `npm run docs:update results` regenerates its column and metric tables and keeps the text that
  * follows them.
  */
+
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { POINT } from "../../../src/analysis/sweep/tables.ts";
 import { COMPONENT, deprecatedColumns } from "../../../src/compat/storage/old-columns.ts";
 import { COST_ITEMS, DOWNTIME_COST, ITEM_TOTALS } from "../../../src/metrics/definitions/cost.ts";
 import type { MetricCatalog, MetricFamily } from "../../../src/metrics/definitions/metric.ts";
@@ -18,10 +20,18 @@ import { ENGINE_VERSION, STORED_FORMAT } from "../../../src/storage/provenance.t
 import * as shared from "../../../src/tables/schemas/columns.ts";
 import { DOWNTIME_PER_YEAR } from "../../../src/tables/schemas/outages.ts";
 import type { Column, Table } from "../../../src/tables/table.ts";
-import { ACTIVITY, OUTAGES, TABLES, TIMELINE, VERDICTS } from "../../../src/tables/tables.ts";
+import { ACTIVITY, DESIGNS, OUTAGES, TABLES, TIMELINE, VERDICTS } from "../../../src/tables/tables.ts";
 import { expectGenerated } from "../../support/generated-files.ts";
 
 const FILE = "docs/reference/results.md";
+const INPUT: Column = {
+  name: "PATH",
+  type: "float64",
+  nullable: true,
+  description:
+    "One column for [each input that differs](../guides/analyze.md#load-a-study), in SI units; null if the design lacks it. Counts are int32, flags are bool, and other values are names.",
+};
+
 const DOCUMENTED: readonly Table[] = [...TABLES, VERDICTS, TIMELINE];
 
 /** The columns that are described once, under "Common columns". The section of each table only names them. */
@@ -59,6 +69,7 @@ function tableSection(table: Table): string {
   const specific = [
     ...table.columns.filter((column) => !COMMON.includes(column)),
     ...(table === OUTAGES ? [DOWNTIME_PER_YEAR] : []),
+    ...(table === DESIGNS ? [{ ...POINT, description: `${POINT.description} Only in a sweep.` }, INPUT] : []),
   ];
   const shares = common.length === 0 ? "" : `Common columns: ${nameList(common)}.\n\n`;
   return `${table.description}\n\n${shares}${columnsTable(specific)}`;

@@ -58,7 +58,7 @@ export function effectTables(
   ];
 }
 
-/** Lists the mean downtime of the designs that have each value, as in `2: 19 min, 3: 70 s`. */
+/** Lists the mean downtime of the designs that have each value, as in `19 min with 2, 70 s with 3`. */
 function meansText({ values, levels }: GridParameter, service: string, runs: readonly Result[]): string {
   const downtimes = runs.map(
     ({ services }) => services.find(({ name }) => name === service)!.metrics.downtime_per_year.estimate,
@@ -69,6 +69,6 @@ function meansText({ values, levels }: GridParameter, service: string, runs: rea
       return { value, mean: own.reduce((sum, downtime) => sum + downtime, 0) / own.length };
     })
     .sort((a, b) => (quantityIn(a.value)?.value ?? 0) - (quantityIn(b.value)?.value ?? 0));
-  const texts = means.map(({ value, mean }) => `${value}: ${rough(mean, TIME)}`);
+  const texts = means.map(({ value, mean }) => `${rough(mean, TIME)} with ${value}`);
   return (texts.length > VALUES_MAX ? [texts[0], "…", texts[texts.length - 1]] : texts).join(", ");
 }

@@ -53,7 +53,7 @@ test("prints a warning once although its figures and services differ, and keeps 
   const lines = linesOf(times(8, (i) => [few(i < 8 ? "shop" : "c++ (api)", i < 5 ? 3 : 7)]));
   expect(lines).toEqual([
     "In s1 to s4: shop: Fewer than ten replications had an outage (3 of 20), so the estimates are unreliable. " +
-      "Run more replications. The same holds in s5 to s8, for shop and c++ (api).",
+      "Run more replications. The same holds in all others, for shop and c++ (api).",
   ]);
 });
 
