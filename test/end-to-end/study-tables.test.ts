@@ -1,5 +1,5 @@
 /** Tests the tables that a batch, a comparison and a sweep have in common, and their exports. */
-import { existsSync, mkdirSync, readFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tableFromIPC } from "apache-arrow";
 import { beforeEach, expect, test } from "vitest";
 import { batch, loadScenario, sweep } from "../../src/index.ts";
@@ -132,6 +132,15 @@ ciTest("an export keeps the user's own designs.csv", async () => {
   expect(readFileSync(inFolder("designs.csv"), "utf8")).toBe(`${REPAIR}\n1h\n2h\n`);
   for (const _ of [1, 2])
     expect((await run("export out --format csv")).stdout).toContain("designs.csv: 2 rows");
+});
+
+ciTest("a batch keeps a designs.arrow that its earlier result does not list", async () => {
+  const command = `run one.yaml three.yaml ${QUICK} -o out`;
+  await run(command);
+  const sums = readFileSync(inFolder("out/SHA256SUMS"), "utf8");
+  writeFileSync(inFolder("out/SHA256SUMS"), sums.replace(/.*designs\.arrow\n/, ""));
+  const { code, stderr } = await quorate(command.split(" "), inFolder());
+  expect([code, stderr]).toEqual([2, expect.stringContaining("designs.arrow would be overwritten")]);
 });
 
 ciTest("unrelated scenarios get 36 columns and a note", async () => {

@@ -15,7 +15,7 @@ import { type BatchMember, requestFor } from "./members.ts";
 /** Each lane holds the accumulators of one scenario, so this bounds the memory of a batch. */
 const LANES_MAX = 8;
 
-/** Returns how many scenarios run at a time. About half of a short run is serial, so a lane feeds two workers. */
+/** Returns how many scenarios run at a time. Half of a short run is serial, so a lane feeds two workers. */
 export function lanesFor(workers: number): number {
   return Math.min(LANES_MAX, 1 + Math.floor(workers / 2));
 }

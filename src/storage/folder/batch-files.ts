@@ -20,14 +20,21 @@ const BATCH_FILES = [CHECKSUMS_FILE, REQUEST_FILE, ...COMBINED_TABLES, RUN_FILE]
 /** Returns the reason why a batch must not be written to `folder`, or undefined if it may be. */
 export function whyNoBatchIn(folder: string): string | undefined {
   const command = storedCommand(folder);
-  if (command === "batch") return undefined;
-  if (command !== undefined) return occupiedMessage(folder, command);
-  const foreign = [...BATCH_FILES, REPORT_FILE]
+  if (command !== undefined && command !== "batch") return occupiedMessage(folder, command);
+  const foreign = (command === "batch" ? unlistedTables(folder) : [...BATCH_FILES, REPORT_FILE])
     .map((name) => join(folder, name))
     .find((path) => entryExists(path) && !isGeneratedReport(path));
   return (
     foreign && `${foreign} would be overwritten by the batch; move it, or choose another folder with --out`
   );
+}
+
+/** Returns the tables that a finished batch lacks because an earlier release wrote it. */
+function unlistedTables(folder: string): string[] {
+  if (![RUN_FILE, CHECKSUMS_FILE].every((file) => entryExists(join(folder, file)))) return [];
+  const listed = textOfFile(join(folder, CHECKSUMS_FILE));
+  if (!listed.includes(VERDICTS.file)) return [];
+  return [DESIGNS.file, CAUSES.file].filter((file) => !listed.includes(file));
 }
 
 /** Returns whether `path` is a report, which `quorate report` also writes to a folder of separate runs. */
