@@ -31,7 +31,8 @@ Each value has one of these origins:
   default           it is the default of the key or product option
   assumption        it is an estimate without a verified source
 
-A scenario, a variant or --set can set each path, unless it is marked as fixed.`;
+A scenario, a variant or --set can set each path, unless it is marked as fixed.
+In the JSON, such a value has "fixed", and "setWith" if another key sets it.`;
 
 async function explain(file: string, { json = false, variant, set }: ExplainArguments): Promise<void> {
   const { compile, resolveNames } = await import("../scenario/index.ts");

@@ -2,7 +2,7 @@
 
 import { type Command, Option } from "commander";
 import { hasSweepResult, type SweepOutcome } from "../analysis/sweep/outcome.ts";
-import { planOf } from "../analysis/sweep/sampling-choice.ts";
+import { planOf, type SamplingChoice } from "../analysis/sweep/sampling-choice.ts";
 import { withLegacySweepDefaults } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
 import { nothingFinished } from "../report/views/nothing-finished.ts";
@@ -28,18 +28,11 @@ import { type ShowProgress, withProgress } from "./running/progress.ts";
 import { render } from "./running/render.ts";
 import { executeShard } from "./running/shard.ts";
 
-interface SweepArguments {
+interface SweepArguments extends SamplingChoice {
   readonly timeLimit?: number;
   readonly variant?: string;
   readonly set?: readonly string[];
   readonly designs?: string;
-  readonly latin?: number;
-  readonly morris?: number;
-  readonly sobol?: number;
-  readonly oneAtATime?: boolean;
-  readonly select?: boolean;
-  readonly indifference?: number;
-  readonly replications?: number;
   readonly method?: Method;
   readonly confidence: number;
   readonly horizon?: string;

@@ -70,18 +70,21 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
 
   /**
    * Runs `task` on a thread. An error loses its class when sent between threads. So if the task throws, this
-   * method creates an error of the right class and throws that.
+   * method creates an error of the right class and throws that. `ports` are the task's message ports, typed
+   * loosely because the library's declarations must compile without those of Node.
    */
-  async run(task: Task, transferList?: MessagePort[]): Promise<Value> {
+  async run(task: Task, ports?: readonly object[]): Promise<Value> {
     this.checkOpen();
     const { options } = this.#piscina;
     // piscina reads this limit whenever a task has to wait.
     options.maxThreads = Math.max(options.maxThreads, Math.min(this.workers, this.threadsWanted(task)));
     TASKS.publish({ task });
-    const result = await this.#piscina.run(task, { transferList }).catch((error: Error) => {
-      this.#fail(error);
-      throw this.#failure ?? error;
-    });
+    const result = await this.#piscina
+      .run(task, { transferList: ports as MessagePort[] | undefined })
+      .catch((error: Error) => {
+        this.#fail(error);
+        throw this.#failure ?? error;
+      });
     TASKS.publish({ task, result });
     if (result.ok) return result.value;
     if (result.isRunaway) throw new Runaway(result.message);

@@ -145,7 +145,7 @@ export function rebalancingOn({ name, rebalancing }: Platform): Type<SelectedCho
   const own = Object.keys(rebalancing).find((choice) => choice !== "none");
   return {
     words: own === undefined ? type.words : `${type.words}, ${NATIVE}`,
-    schema: own === undefined ? type.schema : { anyOf: [type.schema, { const: NATIVE }] },
+    schema: own === undefined ? type.schema : { anyOf: [type.schema, { enum: [NATIVE] }] },
     read: (node) => {
       if (node.value !== NATIVE) return type.read(node);
       if (own === undefined)
