@@ -42,7 +42,18 @@ describe("quorate compare", () => {
     expect(text).toMatch(/five is the best of 3: its downtime per year is [^:]* less than small/);
     expect(text).toContain("no significant difference between small, five and same");
     expect(readdirSync(inFolder("out")).sort()).toEqual(
-      ["differences.arrow", "five", "request.json", "run.json", "same", "SHA256SUMS", "small"].sort(),
+      [
+        "causes.arrow",
+        "designs.arrow",
+        "differences.arrow",
+        "five",
+        "metrics.arrow",
+        "request.json",
+        "run.json",
+        "same",
+        "SHA256SUMS",
+        "small",
+      ].sort(),
     );
   });
 

@@ -1,5 +1,7 @@
 /** Interrupts and resumes every resumable command on an imported scenario, and runs the commands that it prints. */
+
 import { createHash } from "node:crypto";
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { beforeEach, expect, vi } from "vitest";
@@ -66,7 +68,17 @@ async function interrupted(command) {
       },
     };
   });
-  return run(command).finally(() => spy.mockRestore());
+  // The lanes of a batch save their checkpoints in other threads, which the spy does not reach.
+  let hasLanes = false;
+  const onTask = ({ task, result }) => {
+    hasLanes ||= "port" in task;
+    if (hasLanes && "seed" in task && result !== undefined) process.listeners("SIGTERM").at(-1)();
+  };
+  subscribe("quorate:task", onTask);
+  return run(command).finally(() => {
+    unsubscribe("quorate:task", onTask);
+    spy.mockRestore();
+  });
 }
 
 const PLAIN = "--method plain -n 40";

@@ -289,6 +289,9 @@ ciTest("the result files are byte-identical for any number of workers", async ()
   ];
   expect(twoWorkers).toEqual(oneWorker);
   expect(Object.keys(twoWorkers)).toEqual([
+    "causes.arrow",
+    "designs.arrow",
+    "metrics.arrow",
     "report.html",
     "run.json",
     "scenario.yaml",
