@@ -129,7 +129,11 @@ export class Periods {
     // If all periods or none have a downtime of at most `level`, there is no variance to build an interval
     // from. The rule of three (about 3 / replications at 95 % confidence) then gives the interval's width.
     const unseen = unvaryingInterval(0, this.#data.replications, confidence).upper;
-    if (share > 1 - ROUNDING) return this.#interval(1, 1 - unseen, 1, confidence);
+    if (share > 1 - ROUNDING) {
+      // A period without any outage is within every level, and the injected failures count such periods.
+      const withoutOutage = level > 0 ? this.#smoothUpTo(0, confidence).lower : 0;
+      return this.#interval(1, Math.max(1 - unseen, withoutOutage), 1, confidence);
+    }
     if (share < ROUNDING) return this.#interval(0, 0, unseen, confidence);
     const margin = this.#logitMarginAt(level, confidence);
     return this.#interval(share, shiftLogit(share, -margin), shiftLogit(share, margin), confidence);

@@ -51,7 +51,8 @@ ciTest("with scripted demands, no seed meets the SLO, and their mean is the exac
 });
 
 ciTest("other yearly figures are marked, and have finite bounds that cover the exact value", async () => {
-  const { metric } = await runModel(pair("99%"), { replications: 60 });
+  // Counted years bound the p99 from above only if there are at least 368 of them.
+  const { metric } = await runModel(pair("99%"), { replications: 400 });
   for (const [name, exact] of [
     ["share_of_years_without_outage", WITHOUT_OUTAGE],
     ["availability_worst_year_in_100", 1 - 4 / 8760],

@@ -151,6 +151,7 @@ export const ERRORS: readonly Advice[] = [
   ["FAILURES.crash.mtbf: 1y..2y"],
   ["FAILURES.crash.mtbf: 6M"],
   ["PROD.platform: vshpere"],
+  ["clusters.inner.rebalancing: native", "clusters.inner.rebalancing: «none»"],
   ["PROD.recovery: masakari"],
   ["PROD.recovery: {type: ha}"],
   ["PROD.recovery: {type: ha, isolation: leave}"],

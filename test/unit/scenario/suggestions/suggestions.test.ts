@@ -5,6 +5,7 @@
 import { describe, expect, test } from "vitest";
 import { compile, type Problem, parseScenario } from "../../../../src/scenario/index.ts";
 import type { RawMap } from "../../../../src/scenario/paths.ts";
+import { toWarning } from "../../../../src/warnings/warning.ts";
 import { cases, ciTest, provedTest } from "../../../support/cases.ts";
 import { type Advice, ERRORS, WARNINGS as VM_WARNINGS } from "./advice.ts";
 import { faultsOf, followed } from "./follow.ts";
@@ -73,10 +74,22 @@ ciTest.each(WARNINGS.map((advice) => [advice[0], advice] as const))(
   },
 );
 
+/** The warnings about a rebalancer that restarts instances, and one that does not. Only a run gives them. */
+const AFTER_SIMULATION = ["prod", undefined].map((cluster) =>
+  toWarning({ code: "rebalancer-downtime", parts: ["shop"], figures: { share: 0.9, cluster } }),
+);
+
+test.each(AFTER_SIMULATION)("the setting in $message is valid", ({ message }) => {
+  const [, key, value] = /`(\w+): (\w+)`/.exec(message) ?? [];
+  const text = `clusters: {prod: {platform: kubevirt, hosts: {h: 4}, ${key}: ${value}}}`;
+  expect(() => parseScenario(text, "site.yaml")).not.toThrow();
+});
+
 ciTest("every message in the source that suggests something has a case in advice.ts", () => {
   const problems = [
     ...ERRORS.flatMap((advice) => covered(advice, errorsOf)),
     ...WARNINGS.flatMap((advice) => covered(advice, warningsOf)),
+    ...AFTER_SIMULATION,
   ];
   const sources = sourcesOfSuggestions();
   expect(sources.length).toBeGreaterThan(100);
