@@ -210,6 +210,10 @@ ciTest("the evictions of a descheduler are counted, and get a warning that names
   expect(metric("restart", "rebalancing_evictions_per_year")).toBeLessThanOrEqual(
     metric("restart", "instance_failures_per_year"),
   );
+  // The evictions of a drain do not count.
+  await command("run s.yaml --method plain -n 4 --set clusters.prod.rebalancing=none -o drains", DESCHEDULED);
+  expect(metric("drains", "instance_failures_per_year")).toBeGreaterThan(0);
+  expect(metric("drains", "rebalancing_evictions_per_year")).toBe(0);
   await command("run s.yaml --method plain -n 4 --set clusters.prod.eviction=migrate -o live", DESCHEDULED);
   expect(metric("live", "rebalancing_evictions_per_year")).toBe(0);
   expect(metric("live", "rebalancing_moves_per_year")).toBeGreaterThan(0);

@@ -92,6 +92,7 @@ test.each([
 
 test.each([
   [",\r\n", /d.csv:4:1 .* skipped/s],
+  [",\n3y,\n", /d.csv:4:1 .* skipped/s],
   ["\n\n", /^$/],
 ])("a table that ends with %j warns with %s", async (end, warning) => {
   writeScenario(inFolder("d.csv"), `${MODE}.mtbf,${MODE}.repair\n1y,2h\n2y,\n${end}`);
