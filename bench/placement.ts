@@ -9,7 +9,7 @@ import { printTable, takeTurns } from "./measure.ts";
 
 const SIZES = [16, 64, 256, 1_024, 4_096];
 const CHOICES = 2_000;
-const PLACEMENT_OPTIONS = { ignoreSeparation: false, useFailoverHosts: false };
+const PLACEMENT_OPTIONS = { ignoreSeparation: false, isRestart: false };
 const ANY_HOST = () => true;
 
 function clusterOf(hosts: number): Simulation {

@@ -34,6 +34,7 @@ import { kubernetesTimeline } from "./timeline/kubernetes.ts";
 import { overloadTimeline } from "./timeline/overload.ts";
 import { siteTimeline } from "./timeline/sites.ts";
 import { Timeline } from "./timeline/timeline.ts";
+import { whyUnplaced } from "./timeline/unplaced.ts";
 
 export interface SimulationOptions {
   /** Whether to record one row for each live migration. */
@@ -146,7 +147,7 @@ export class Simulation {
     };
     const { context, mechanisms, timeline } = this;
     const isUp = createIsUp(context, mechanisms.dependencies, mechanisms.quorums, mechanisms.services);
-    if (timeline) timeline.whyPending = (replica) => mechanisms.kubernetes?.whyPending(replica);
+    if (timeline) timeline.whyUnplaced = (instance) => whyUnplaced(context, mechanisms, instance);
     const optional = [
       timeline
         ? [

@@ -175,3 +175,8 @@ export function placedCpuOf({ cpu, demand }: InstanceGroup, policy: PlacementPol
   const peak = Math.min(1, demand.mean * (1 + demand.daily));
   return Math.round(cpu * peak * CORE_UNITS) / CORE_UNITS;
 }
+
+/** Returns who restarts an instance of `group` on another host after its own has failed. */
+export function restartedElsewhereBy(group: InstanceGroup, policy: RecoveryPolicy): RecoveryPolicy["by"] {
+  return group.restartsElsewhere ? (group.recovery ?? policy).by : "nobody";
+}

@@ -4,8 +4,10 @@
  * is generated from this file.
  */
 
+import type { PlacementRefusal } from "../model/placement-refusals.ts";
 import { formatCount, formatDuration, formatWholePercent, pluralize } from "../text/format/format.ts";
 import { nameList } from "../text/format/name-list.ts";
+import { refusalText } from "../text/format/refusal.ts";
 import { type SettingEffect, settingEffectText } from "./setting-effects.ts";
 import type { RuleAdvice } from "./single-points/rule-advice.ts";
 import { CAUSE_WARNINGS } from "./wording/cause-catalog.ts";
@@ -67,9 +69,10 @@ const SCENARIO = {
     description: "Some instances fit on no host.",
     message: (
       groups,
-      figures: { unplaced: number; instances: number } & PodMarker & Partial<PlacementShare>,
+      figures: { unplaced: number; instances: number; refusal?: PlacementRefusal } & PodMarker &
+        Partial<PlacementShare>,
     ) => {
-      const { unplaced, instances, placements, member_kind } = figures;
+      const { unplaced, instances, placements, member_kind, refusal } = figures;
       const share = inPlacements(figures);
       if (member_kind === "pod")
         return pendingPodsText(
@@ -78,10 +81,11 @@ const SCENARIO = {
           instances,
           share,
         );
-      return (
-        `No host has capacity for ${placements === undefined ? "" : "up to "}${unplaced} of ${instances} ` +
-        `instances of ${groups[0]}${share}, even before any failure. They stay down until capacity is free.`
-      );
+      const count = `${placements === undefined ? "" : "up to "}${unplaced} of ${instances}`;
+      const subject = `${count} instances of ${groups[0]}${share}, even before any failure`;
+      if (refusal === undefined || refusal === "memory full" || refusal === "CPU full")
+        return `No host has capacity for ${subject}. They stay down until capacity is free.`;
+      return `No host can take ${subject}: the remaining hosts ${refusalText(refusal, true)}. They stay down.`;
     },
   },
   "memory-overcommitted": {

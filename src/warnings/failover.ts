@@ -6,7 +6,7 @@
 import { sampledPlacements } from "../engine/failure-tests/sampled-placements.ts";
 import { neededByClusterManagement } from "../engine/mechanisms/recovery/management-needs.ts";
 import type { Cluster } from "../model/clusters.ts";
-import type { InstanceGroup } from "../model/instances.ts";
+import { type InstanceGroup, restartedElsewhereBy } from "../model/instances.ts";
 import type { Model } from "../model/model.ts";
 import { hostsForInstances } from "../model/structure/host-roles.ts";
 import { ruleName } from "../scenario/compile/rules.ts";
@@ -131,6 +131,6 @@ export function selfHostedManagementWarnings(model: Model): ScenarioFinding[] {
 }
 
 /** Returns whether an instance of a group is started on another host when its own host fails. */
-export function startsElsewhere({ restartsElsewhere, recovery }: InstanceGroup, cluster: Cluster): boolean {
-  return restartsElsewhere && (recovery ?? cluster.recovery).by !== "nobody";
+export function startsElsewhere(group: InstanceGroup, cluster: Cluster): boolean {
+  return restartedElsewhereBy(group, cluster.recovery) !== "nobody";
 }

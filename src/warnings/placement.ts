@@ -10,6 +10,7 @@ import {
   type SampledPlacement,
   SMALL_SAMPLE,
   sampledPlacements,
+  unplacedReasons,
 } from "../engine/failure-tests/sampled-placements.ts";
 import type { Cluster } from "../model/clusters.ts";
 import type { Model } from "../model/model.ts";
@@ -82,6 +83,7 @@ export function unplacedGroupWarnings(scenario: Scenario, model: Model): Scenari
   const merged = grouped(affected, ([key, instances]) =>
     groupOf(instances).workload === undefined ? key : groupOf(instances).cluster,
   );
+  const reasonOf = unplacedReasons(model, placements);
   return merged.map(([, groups]): ScenarioFinding => {
     const instances = groups.flatMap(([, members]) => members);
     const unplacedIn = (hostOf: SampledPlacement) =>
@@ -94,7 +96,9 @@ export function unplacedGroupWarnings(scenario: Scenario, model: Model): Scenari
     };
     const paths = groups.map(([key]) => parsePath(key));
     const pods = groupOf(instances).workload && { member_kind: "pod" as const };
-    const figures = { unplaced, instances: instances.length, ...share, ...pods };
+    const first = instances.find((instance) => placements.some((hostOf) => hostOf[instance] < 0)) as number;
+    const refusal = pods ? undefined : reasonOf(first);
+    const figures = { unplaced, instances: instances.length, ...share, ...pods, ...(refusal && { refusal }) };
     const parts = paths.map((path) => String(path.at(-1)));
     return { code: "unplaced-instances", parts, figures, path: paths[0], atKey: true };
   });

@@ -4,6 +4,7 @@
  */
 
 import { z } from "zod";
+import { PLACEMENT_REFUSALS } from "../../model/placement-refusals.ts";
 import { TRANSLATION_KINDS } from "../../scenario/translation/draft.ts";
 import { AMOUNT, DOMINANT_CAUSE, SEARCH_FIELDS } from "../designs/figures.ts";
 
@@ -75,6 +76,8 @@ const TRIED = z.object({
   survives: z.boolean(),
   vms_down: z.int(),
   cause: z.enum(["quorum", "storage", "placement", "local disks", "no HA", "single host"]).nullable(),
+  /** Why the hosts refuse a VM, if the cause is "placement". */
+  refusal: z.enum(PLACEMENT_REFUSALS).optional(),
 });
 
 export const FATES = ["today", "carried", "left", "adjusted", "added", "design"] as const;

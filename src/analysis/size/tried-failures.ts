@@ -1,6 +1,7 @@
 /** Simulates each failure that a design is meant to survive, including its effects on quorums and storage. */
 import { atPeak, PeakLoadTest } from "../../engine/failure-tests/peak-load-test.ts";
 import type { SampledPlacement } from "../../engine/failure-tests/sampled-placements.ts";
+import { restartedElsewhereBy } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { type DesignFailure, designFailures } from "../../warnings/overload/design-failures.ts";
@@ -27,10 +28,11 @@ export function triedFailures(original: Model, clusters: readonly SizedCluster[]
 
 /** Returns why the platform would not restart `vm` on another host, or null if it would. */
 function obstacleOf({ instances, groups, clusters }: Model, vm: number): TriedFailure["cause"] {
-  const { storage, cluster, recovery = clusters[cluster].recovery } = groups[instances[vm].group];
-  if (clusters[cluster].hosts.length === 1) return "single host";
-  if (storage === "local") return "local disks";
-  return recovery.by === "automatic" ? null : "no HA";
+  const group = groups[instances[vm].group];
+  const { hosts, recovery } = clusters[group.cluster];
+  if (hosts.length === 1) return "single host";
+  if (restartedElsewhereBy(group, recovery) === "automatic") return null;
+  return group.storage === "local" ? "local disks" : "no HA";
 }
 
 /**
@@ -97,12 +99,14 @@ function outcomeOf(
   );
   const [[commonest] = [null]] = grouped(causes, (each) => each).sort(([, a], [, b]) => b.length - a.length);
   const cause = plane === "down" ? "quorum" : commonest;
+  const refusal = cause === "placement" ? test.whyNoHost(down[causes.indexOf(cause)]) : undefined;
   return {
     failure: kindOf(model, failure),
     lost: name,
     survives: cause === null,
     vms_down: down.length,
     cause,
+    ...(refusal && { refusal }),
   };
 }
 

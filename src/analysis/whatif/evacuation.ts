@@ -3,7 +3,7 @@
  * migrations that are hardest to place.
  */
 import { MAINTENANCE } from "../../engine/mechanisms/migration/outcomes.ts";
-import { DEFAULT_PLACEMENT } from "../../engine/mechanisms/placement/placement.ts";
+import { DEFAULT_PLACEMENT } from "../../engine/mechanisms/placement/options.ts";
 import { RUNNING } from "../../engine/state/phases.ts";
 import { NONE } from "../../kernel/none.ts";
 import { formatDuration } from "../../text/format/format.ts";
@@ -45,14 +45,14 @@ export function moveAffinityGroups(probe: ProbeState, host: number): WhatIfFindi
 
 function commonTarget({ simulation }: ProbeState, vms: readonly number[]): number {
   const { model, state } = simulation.context;
-  const { placement, maintenance } = simulation.mechanisms;
+  const { placement } = simulation.mechanisms;
   const total = (claim: "reservedCpu" | "reservedMemory"): number =>
     vms.reduce((sum, vm) => sum + state.groupOf(vm)[claim], 0);
   return placement.choose(
     vms[0],
     DEFAULT_PLACEMENT,
     (host) =>
-      vms.every((vm) => placement.obeysRules(vm, host, "must") && maintenance.targetsFor(vm)(host)) &&
+      vms.every((vm) => placement.refusal(vm, host, DEFAULT_PLACEMENT) === undefined) &&
       state.reservedCpu[host] + total("reservedCpu") <= model.hosts[host].cores &&
       state.reservedMemory[host] + total("reservedMemory") <= model.hosts[host].memory,
   );
@@ -67,9 +67,9 @@ export function moveHardestFirst({ simulation }: ProbeState, host: number): void
     .instancesOn(host)
     .filter((vm) => state.phase[vm] === RUNNING && state.groupOf(vm).eviction !== "restart")
     .map((vm) => {
-      const targets = hosts
-        .filter(maintenance.targetsFor(vm))
-        .filter((target) => placement.fits(vm, target) && placement.obeysRules(vm, target, "must"));
+      const targets = hosts.filter(
+        (target) => placement.refusal(vm, target, DEFAULT_PLACEMENT) === undefined,
+      );
       return { vm, choices: targets.length, memory: state.groupOf(vm).reservedMemory };
     });
   moves.sort((a, b) => a.choices - b.choices || b.memory - a.memory);

@@ -5,11 +5,13 @@
 import type { CheckName } from "../../catalog/checks/index.ts";
 import { type HostRefusal, stateRefusal } from "../../catalog/checks/refusal.ts";
 import { POD_PENDING } from "../../engine/mechanisms/kubernetes/pod-table.ts";
+import { DEFAULT_PLACEMENT, restartOptionsOf } from "../../engine/mechanisms/placement/options.ts";
+import type { RefusedPlacement } from "../../engine/mechanisms/placement/placement.ts";
 import { NONE } from "../../kernel/none.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { refusalText } from "../../text/format/refusal.ts";
 import type { ProbeState } from "./probe-state.ts";
-import { type CheckedFact, forbidsMigration, POD_SLOT, type SiteLimit, type SiteQuota } from "./site.ts";
+import { type CheckedFact, forbidsMigration, POD_SLOT, type SiteQuota } from "./site.ts";
 
 /** Why no host can take a VM, with the checks that the candidate hosts fail. */
 export interface Explanation {
@@ -99,15 +101,15 @@ export function whyNoHostTakes(
   const { site, simulation } = probe;
   const { model, state } = simulation.context;
   const source = state.hostOf[vm] === NONE ? model.instances[vm].beginsOn?.[0] : state.hostOf[vm];
-  const others = model.clusters[state.clusterOf(vm)].hosts.filter(
-    (host) => host !== source && !site.hosts[host].isAssumed,
-  );
+  const cluster = model.clusters[state.clusterOf(vm)];
+  const others = cluster.hosts.filter((host) => host !== source && !site.hosts[host].isAssumed);
   if (others.length === 0)
     return { messageSuffix: "has nowhere to run: its cluster has no other host", checks: ["capacity"] };
-  const limits = site.limits.filter(
-    ({ instances, only }) => (move === "migration" || !only) && instances.includes(vm),
-  );
-  const refusals = others.flatMap((host) => hostRefusal(probe, vm, host, limits) ?? []);
+  const options = move === "migration" ? DEFAULT_PLACEMENT : restartOptionsOf(cluster);
+  const refusals = others.flatMap((host) => {
+    const refused = simulation.mechanisms.placement.refusal(vm, host, options);
+    return refused === undefined ? [] : wordedRefusal(probe, vm, host, refused);
+  });
   if (refusals.length < others.length) return undefined;
   return {
     messageSuffix: `has nowhere to run: ${summaryOf("other host", refusals)}`,
@@ -115,38 +117,36 @@ export function whyNoHostTakes(
   };
 }
 
-function hostRefusal(
-  probe: ProbeState,
+/** Words the engine's reason with the names and the checks of the exports. */
+function wordedRefusal(
+  { site, simulation }: ProbeState,
   vm: number,
   host: number,
-  limits: readonly SiteLimit[],
-): CheckedRefusal | undefined {
-  const { site, simulation } = probe;
-  const { state } = simulation.context;
-  if (!state.isOpen(host))
-    return { ...stateRefusal(site.hosts[host].closed ?? "out of service"), check: "host-state" };
-  const limit = limits.find((each) => forbidsMigration(each, state.hostOf[vm], host));
-  if (limit !== undefined) return { ...limit.refusal, check: limit.check };
-  const { placement } = simulation.mechanisms;
-  const { whyFull = "too full" } = site.clusters[state.clusterOf(vm)];
-  if (placement.isReservedForFailover(host))
-    return { ...stateRefusal("reserved for failover"), check: "admission" };
-  return (
-    ruleRefusal(probe, vm, host) ??
-    (placement.fits(vm, host) ? undefined : { ...stateRefusal(whyFull), check: "capacity" })
-  );
-}
-
-function ruleRefusal({ site, simulation }: ProbeState, vm: number, host: number): CheckedRefusal | undefined {
+  { reason, rule }: RefusedPlacement,
+): CheckedRefusal {
   const { model, state } = simulation.context;
-  const { start, items } = state.rules.ofInstance;
-  for (let position = start[vm]; position < start[vm + 1]; position++) {
-    const { name, kind, must } = model.rules[items[position]];
-    if (!must || state.rules.allows(position, host)) continue;
-    if (kind !== "pin") return { ...stateRefusal(`excluded by the rule ${name}`), check: "rules" };
-    const rules = site.instances[vm]?.rules;
-    const why = rules ? `excluded by ${rules.join(" or ")}` : "reserved for the control plane";
-    return { ...stateRefusal(why), check: "host-rules" };
+  const is = (condition: string, check: CheckName): CheckedRefusal => ({ ...stateRefusal(condition), check });
+  switch (reason) {
+    case "out of service":
+      return is(site.hosts[host].closed ?? reason, "host-state");
+    case "failover host":
+      return is("reserved for failover", "admission");
+    case "anti-affinity rule":
+    case "spread rule":
+      return is(`excluded by the rule ${model.rules[rule].name}`, "rules");
+    case "host affinity":
+    case "incompatible": {
+      const limit = site.limits.find(
+        (each) =>
+          (reason === "incompatible") === (each.only !== undefined) &&
+          each.instances.includes(vm) &&
+          forbidsMigration(each, state.hostOf[vm], host),
+      );
+      if (limit !== undefined) return { ...limit.refusal, check: limit.check };
+      const rules = site.instances[vm]?.rules;
+      return is(rules ? `excluded by ${rules.join(" or ")}` : "reserved for the control plane", "host-rules");
+    }
+    default:
+      return is(site.clusters[state.clusterOf(vm)].whyFull ?? "too full", "capacity");
   }
-  return undefined;
 }

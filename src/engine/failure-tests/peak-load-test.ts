@@ -4,9 +4,11 @@ import { fixed } from "../../kernel/distributions.ts";
 import { contingencyModel } from "../../model/injection/contingency.ts";
 import type { DemandProfile, InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
+import type { PlacementRefusal } from "../../model/placement-refusals.ts";
 import type { ScriptedEvent } from "../../model/script.ts";
 import { cosineOfTurns } from "../../statistics/numerics/elementary.ts";
 import { DAY, HOUR } from "../../text/units.ts";
+import { restartOptionsOf } from "../mechanisms/placement/options.ts";
 import type { ClusterState } from "../state/state.ts";
 import { FailureProbe } from "./failure-probe.ts";
 import type { SampledPlacement } from "./sampled-placements.ts";
@@ -115,6 +117,13 @@ export class PeakLoadTest {
 
   get isPlacementDrawn(): boolean {
     return this.#simulation.isPlacementDrawn;
+  }
+
+  /** Returns why no host can restart `instance` at the end of the latest test, or undefined if one can. */
+  whyNoHost(instance: number): PlacementRefusal | undefined {
+    const { mechanisms, context } = this.#simulation;
+    const cluster = context.model.clusters[context.state.clusterOf(instance)];
+    return mechanisms.placement.whyNoHost(instance, restartOptionsOf(cluster));
   }
 
   /** Starts the healthy site of `replication`, and returns the placement in which failures will find it. */

@@ -4,6 +4,8 @@
  */
 
 import type { Model } from "../../model/model.ts";
+import type { PlacementRefusal } from "../../model/placement-refusals.ts";
+import { DEFAULT_PLACEMENT } from "../mechanisms/placement/options.ts";
 import { Simulation } from "../simulation.ts";
 
 /** The host of each instance at the start of a replication, or -1 for an instance that fits nowhere. */
@@ -46,6 +48,25 @@ export function sampledPlacements(model: Model, limit = SAMPLE_MAX, work = 0): r
     sample.push(Int32Array.from(simulation.place(SEED, sample.length)));
   }
   return sample.slice(0, size);
+}
+
+/**
+ * Returns a function that says why no host takes an instance, in the first of the sampled `placements` that
+ * leaves it without one. The function returns undefined if admission control refuses the instance.
+ */
+export function unplacedReasons(
+  model: Model,
+  placements: readonly SampledPlacement[],
+): (instance: number) => PlacementRefusal | undefined {
+  let simulation: Simulation | undefined;
+  let current: number | undefined;
+  return (instance) => {
+    simulation ??= new Simulation(model);
+    const replication = placements.findIndex((hostOf) => hostOf[instance] < 0);
+    if (replication !== current) simulation.place(SEED, replication);
+    current = replication;
+    return simulation.mechanisms.placement.whyNoHost(instance, DEFAULT_PLACEMENT);
+  };
 }
 
 /** Returns the size of the sample that `sampledPlacements` takes, unless the scenario fixes the placement. */

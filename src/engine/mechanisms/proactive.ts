@@ -19,7 +19,8 @@ import { RUNNING } from "../state/phases.ts";
 import type { Context, Mechanism } from "./context.ts";
 import type { Migrations } from "./migration/migration.ts";
 import { WARNING } from "./migration/outcomes.ts";
-import { DEFAULT_PLACEMENT, type Placement } from "./placement/placement.ts";
+import { DEFAULT_PLACEMENT } from "./placement/options.ts";
+import type { Placement } from "./placement/placement.ts";
 
 /**
  * The possible reactions when a host warns that it is about to fail: do nothing, quarantine the host (avoid

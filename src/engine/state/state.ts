@@ -9,7 +9,13 @@ import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 import { ShortLists } from "../../kernel/short-lists.ts";
 import { StackSet } from "../../kernel/stack-set.ts";
-import { type GroupRecovery, type InstanceGroup, placedCpuOf, withVariant } from "../../model/instances.ts";
+import {
+  type GroupRecovery,
+  type InstanceGroup,
+  placedCpuOf,
+  restartedElsewhereBy,
+  withVariant,
+} from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { EXCLUDED } from "./capacity-index.ts";
 import { FreeCapacity } from "./free-capacity.ts";
@@ -224,6 +230,12 @@ export class ClusterState extends HostState {
   recoveryOf(instance: number): GroupRecovery {
     const { recovery, cluster } = this.groupOf(instance);
     return recovery ?? this.model.clusters[cluster].recovery;
+  }
+
+  /** Returns whether the platform itself restarts `instance` on another host after its own has failed. */
+  failsOver(instance: number): boolean {
+    const group = this.groupOf(instance);
+    return restartedElsewhereBy(group, this.model.clusters[group.cluster].recovery) === "automatic";
   }
 
   /** Places `instance`, which must not be on a host, on `host` and reserves its capacity there. */

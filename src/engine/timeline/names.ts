@@ -4,6 +4,7 @@ import { EFFECTS } from "../../model/effects.ts";
 import { NODE_REFUSALS } from "../../model/kubernetes.ts";
 import type { Model } from "../../model/model.ts";
 import { causeNames, partNames } from "../../model/parts.ts";
+import { PLACEMENT_REFUSALS } from "../../model/placement-refusals.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { TIMELINE } from "../../tables/tables.ts";
 import { OBSTACLES } from "../mechanisms/changes/obstacles.ts";
@@ -63,6 +64,7 @@ export function detailNames(model: Model): string[] {
       ...OBSTACLES,
       ...QUORUM_DETAILS,
       ...NODE_REFUSALS,
+      ...PLACEMENT_REFUSALS,
     ]),
   ];
 }

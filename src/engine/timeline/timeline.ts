@@ -12,7 +12,7 @@ import { EFFECTS, type Effect } from "../../model/effects.ts";
 import { isDefragmentation } from "../../model/failures.ts";
 import type { WithheldBy } from "../../model/policies/recovery.ts";
 import type { SilentVoter } from "../../model/quorums.ts";
-import { OBSTACLES, type Obstacle } from "../mechanisms/changes/obstacles.ts";
+import { NO_TARGET, OBSTACLES, type Obstacle } from "../mechanisms/changes/obstacles.ts";
 import type { Context } from "../mechanisms/context.ts";
 import {
   MIGRATION_OUTCOMES,
@@ -172,6 +172,8 @@ export class Timeline extends TimelineRows {
 
   override drainBlocked(host: number, obstacle: Obstacle, blocker: number): void {
     this.setObstacle(this.add("drain blocked", host), obstacle, blocker);
+    const reason = obstacle === NO_TARGET ? this.whyUnplaced(blocker - this.parts.firstInstance) : undefined;
+    if (reason !== undefined) this.setDetail(this.add("target lacking", blocker), reason);
   }
 
   override drainGivenUp(host: number, obstacle: Obstacle, blocker: number, isForced: boolean): void {
@@ -226,13 +228,13 @@ export class Timeline extends TimelineRows {
     this.guestFailure = undefined;
   }
 
-  /** Returns why the pod of `replica` is Pending, if it is. */
-  whyPending = (_replica: number): string | undefined => undefined;
+  /** Returns why no host or node can take `instance`, or undefined if one can. */
+  whyUnplaced = (_instance: number): string | undefined => undefined;
 
   override instanceStranded(instance: number): void {
     if (this.isStranded[instance] === 0) {
       const row = this.addLostInstance("instance stranded", instance);
-      const reason = this.whyPending(instance);
+      const reason = this.whyUnplaced(instance);
       if (reason !== undefined) this.setDetail(row, reason);
     }
     this.isStranded[instance] = 1;

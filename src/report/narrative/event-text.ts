@@ -17,6 +17,7 @@ import {
 import type { Effect } from "../../model/effects.ts";
 import { INJECTED_CAUSE } from "../../model/injection/injection-points.ts";
 import type { NodeRefusal } from "../../model/kubernetes.ts";
+import { isPlacementRefusal } from "../../model/placement-refusals.ts";
 import type { ReplayedEvent } from "../../runner/replay/replay.ts";
 import { causeDisplayName } from "../../text/format/cause-name.ts";
 import { formatCount, formatDuration } from "../../text/format/format.ts";
@@ -229,6 +230,11 @@ function kindOf({ event, part, cause, detail }: ReplayedEvent, now: Instant): Ph
   }
 }
 
+function unplacedText(refusal: string): string {
+  if (!isPlacementRefusal(refusal)) return `the remaining nodes ${refusalText(refusal as NodeRefusal, true)}`;
+  return `the ${refusal === "out of service" ? "" : "remaining "}hosts ${refusalText(refusal, true)}`;
+}
+
 /** Returns the detail that follows the colon in an event's line, such as its cause, or an empty string. */
 function noteOf(replayed: ReplayedEvent, now: Instant): string {
   const { event, part, detail, duration = 0 } = replayed;
@@ -240,7 +246,8 @@ function noteOf(replayed: ReplayedEvent, now: Instant): string {
     case "rollout waiting":
       return obstacleText(replayed);
     case "instance stranded":
-      return detail === undefined ? "" : `the remaining nodes ${refusalText(detail as NodeRefusal, true)}`;
+    case "target lacking":
+      return detail === undefined ? "" : unplacedText(detail);
     case "process failed":
     case "process repaired":
       return causeText(detail);

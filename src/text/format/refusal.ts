@@ -1,7 +1,10 @@
-/** Formats the reasons why a pod cannot be scheduled on a node. */
+/** Formats the reasons why a node cannot take a pod, or a host a VM. */
 import type { NodeRefusal } from "../../model/kubernetes.ts";
+import type { PlacementRefusal } from "../../model/placement-refusals.ts";
 
-const SUFFIXES: Readonly<Record<NodeRefusal, readonly [singular: string, plural: string, rest: string]>> = {
+type AnyRefusal = NodeRefusal | PlacementRefusal;
+
+const SUFFIXES: Readonly<Record<AnyRefusal, readonly [singular: string, plural: string, rest: string]>> = {
   "not permitted": ["is", "are", "excluded by a selector or taint"],
   "not ready": ["is", "are", "not ready"],
   cordoned: ["is", "are", "cordoned"],
@@ -13,10 +16,21 @@ const SUFFIXES: Readonly<Record<NodeRefusal, readonly [singular: string, plural:
   "pod limit": ["is", "are", "at the pod limit"],
   memory: ["lacks", "lack", "memory"],
   cpu: ["lacks", "lack", "CPU"],
+  "out of service": ["is", "are", "out of service"],
+  "failover host": ["is", "are", "reserved for failover"],
+  "host affinity": ["is", "are", "excluded by host affinity"],
+  "anti-affinity rule": ["is", "are", "excluded by anti-affinity"],
+  "spread rule": ["is", "are", "excluded by a spread rule"],
+  incompatible: ["is", "are", "incompatible"],
+  "CPU generation": ["has", "have", "an older CPU generation"],
+  "instance limit": ["is", "are", "at the limit on instances"],
+  "memory full": ["lacks", "lack", "free memory"],
+  "CPU full": ["lacks", "lack", "free CPU"],
+  "NUMA nodes full": ["lacks", "lack", "room in a NUMA node"],
 };
 
 /** Returns a message suffix such as "lack memory". `resource` names the counted resource that is lacking. */
-export function refusalText(refusal: NodeRefusal, isPlural: boolean, resource?: string): string {
+export function refusalText(refusal: AnyRefusal, isPlural: boolean, resource?: string): string {
   const [singular, plural, rest] = SUFFIXES[refusal];
   return `${isPlural ? plural : singular} ${resource ?? rest}`;
 }

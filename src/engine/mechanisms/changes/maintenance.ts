@@ -19,7 +19,8 @@ import type { Instances } from "../instances.ts";
 import type { PlannedDrains } from "../kubernetes/planned-drains.ts";
 import type { Migrations } from "../migration/migration.ts";
 import { MAINTENANCE } from "../migration/outcomes.ts";
-import { ANY_HOST, DEFAULT_PLACEMENT, type Placement } from "../placement/placement.ts";
+import { DEFAULT_PLACEMENT } from "../placement/options.ts";
+import { ANY_HOST, type Placement } from "../placement/placement.ts";
 import type { Restart } from "../recovery/restart.ts";
 import type { DrainGate } from "../storage/drain-gate.ts";
 import {
@@ -294,15 +295,8 @@ export class Maintenance implements Mechanism {
    */
   migrate(instance: number): boolean {
     if (this.deps.migrations.isMigrating(instance)) return true;
-    const target = this.deps.placement.choose(instance, DEFAULT_PLACEMENT, this.targetsFor(instance));
+    const target = this.deps.placement.choose(instance, DEFAULT_PLACEMENT, ANY_HOST);
     return target >= 0 && this.deps.migrations.request(instance, target, MAINTENANCE);
-  }
-
-  /** Returns the filter for the hosts to which a drain may migrate `instance`. */
-  targetsFor(instance: number): (host: number) => boolean {
-    const { model, state } = this.context;
-    const { liveState } = model;
-    return liveState ? (host) => liveState.mayMigrate(instance, state.hostOf[instance], host) : ANY_HOST;
   }
 
   /**

@@ -12,7 +12,8 @@ import type { Instances } from "../instances.ts";
 import type { NodeMonitor } from "../kubernetes/node-monitor.ts";
 import type { PodMechanisms } from "../kubernetes/pod-mechanisms.ts";
 import type { AdmissionControl } from "./admission.ts";
-import { ANY_HOST, DEFAULT_PLACEMENT, type Placement } from "./placement.ts";
+import { DEFAULT_PLACEMENT } from "./options.ts";
+import { ANY_HOST, type Placement } from "./placement.ts";
 
 /** The mechanisms that the initial placement uses. */
 export interface Placers {

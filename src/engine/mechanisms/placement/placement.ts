@@ -1,38 +1,36 @@
 /**
- * Chooses the host for an instance. A host qualifies if it is accepting instances, its CPU generation is new
- * enough, the instance's reservation fits (in one NUMA node, if the instance is bound to one), and no hard
- * ("must") rule would be violated. One strategy picks the qualifying host with the largest share of free
- * capacity, and satisfies soft ("should") rules whenever some host allows that. The other picks the host with
- * the largest sum of weights (weighers.ts), where soft rules are one weight among several.
+ * Chooses the host for an instance, among those that host-check.ts accepts. One strategy picks the host with
+ * the largest share of free capacity, and satisfies soft ("should") rules whenever some host allows that. The
+ * other picks the host with the largest sum of weights (weighers.ts), where soft rules are one weight among
+ * several.
  */
 
 import { NONE } from "../../../kernel/none.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
-import { fitsInto, type HostFilter, HostSearch } from "../../state/capacity-index.ts";
+import { PLACEMENT_REFUSALS, type PlacementRefusal } from "../../../model/placement-refusals.ts";
+import { type HostFilter, HostSearch } from "../../state/capacity-index.ts";
 import type { DisjointIndexes, RuleFilter } from "../../state/free-capacity.ts";
+import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import { FailoverHosts } from "./failover-hosts.ts";
+import { HostCheck } from "./host-check.ts";
+import { DEFAULT_PLACEMENT, type PlacementOptions } from "./options.ts";
 import { Weighers } from "./weighers.ts";
 
-export interface PlacementOptions {
-  /**
-   * Whether to ignore anti-affinity and spread rules, even hard ones, as some platforms do when they restart
-   * instances. Host affinity (pin) rules still apply.
-   */
-  readonly ignoreSeparation: boolean;
-  /** Whether dedicated failover hosts may be used, and quarantined hosts as a last resort. */
-  readonly useFailoverHosts: boolean;
-  /** Whether to treat soft ("should") placement rules as hard rules. */
-  readonly requireSoftRules?: boolean;
+/** Why a host cannot take an instance. */
+export interface RefusedPlacement {
+  readonly reason: PlacementRefusal;
+  /** The hard placement rule that excludes the host, as an index into `Model.rules`, or -1. */
+  readonly rule: number;
 }
 
-/**
- * The placement options for everything except restarts after a failure: all rules apply, and failover hosts
- * stay empty.
- */
-export const DEFAULT_PLACEMENT: PlacementOptions = { ignoreSeparation: false, useFailoverHosts: false };
-
 export const ANY_HOST: HostFilter = () => true;
+
+const RULES_OF_STRENGTH: Readonly<Record<"must" | "should", RuleFilter>> = {
+  must: ({ must }) => must,
+  should: ({ must }) => !must,
+};
+const IS_HARD_PIN: RuleFilter = ({ kind, must }) => must && kind === "pin";
 
 export class Placement implements Mechanism {
   readonly hasUnfinishedWork = false;
@@ -40,9 +38,11 @@ export class Placement implements Mechanism {
   /** 1 for each instance that is subject to a soft ("should") placement rule. */
   private readonly hasSoftRule: Uint8Array;
   readonly failoverHosts: FailoverHosts;
+  private readonly check: HostCheck;
   private readonly weighers: Weighers;
   private readonly search = new HostSearch();
-  private readonly accepts: HostFilter = (host) => this.qualifies(host);
+  private readonly accepts: HostFilter = (host) =>
+    this.admits(host) && this.check.refusal(this.instance, host, this.options, this.isEnforced) === undefined;
   private readonly isEnforced: RuleFilter = ({ kind, must }) =>
     (must || this.enforceSoftRules) && !(this.options.ignoreSeparation && kind !== "pin");
 
@@ -60,6 +60,7 @@ export class Placement implements Mechanism {
       if (!must) for (const instance of instances) this.hasSoftRule[instance] = 1;
     }
     this.failoverHosts = new FailoverHosts(context);
+    this.check = new HostCheck(context, this.failoverHosts);
     this.weighers = new Weighers(context);
   }
 
@@ -77,17 +78,33 @@ export class Placement implements Mechanism {
     return this.mostFree(group) !== NONE || this.bestQuarantined(group) !== NONE;
   }
 
+  /** Returns why `host` cannot take `instance` under `options`, or undefined if it can. */
+  refusal(instance: number, host: number, options: PlacementOptions): RefusedPlacement | undefined {
+    if (!this.context.state.isOpen(host)) return { reason: "out of service", rule: NONE };
+    const isEnforced = options.ignoreSeparation ? IS_HARD_PIN : RULES_OF_STRENGTH.must;
+    const reason = this.check.refusal(instance, host, options, isEnforced);
+    return reason && { reason, rule: this.check.violatedRule(instance, host, isEnforced) };
+  }
+
+  /**
+   * Returns why no other host can take `instance`, as the reason of the host that passes the most checks.
+   * Returns undefined if some host can.
+   */
+  whyNoHost(instance: number, options: PlacementOptions): PlacementRefusal | undefined {
+    const { model, state } = this.context;
+    const source = state.phase[instance] === RUNNING ? state.hostOf[instance] : NONE;
+    const reasons = new Set<PlacementRefusal | undefined>();
+    for (const host of model.clusters[state.clusterOf(instance)].hosts)
+      if (host !== source) reasons.add(this.refusal(instance, host, options)?.reason);
+    return reasons.has(undefined) ? undefined : PLACEMENT_REFUSALS.findLast((reason) => reasons.has(reason));
+  }
+
   /**
    * Returns whether all hard ("must") or all soft ("should") placement rules of `instance`, as selected by
    * `strength`, allow it on `host`. The instance's current host does not matter.
    */
   obeysRules(instance: number, host: number, strength: "must" | "should"): boolean {
-    const { model, state } = this.context;
-    const { start, items } = state.rules.ofInstance;
-    for (let i = start[instance]; i < start[instance + 1]; i++) {
-      if (model.rules[items[i]].must === (strength === "must") && !state.rules.allows(i, host)) return false;
-    }
-    return true;
+    return this.check.violatedRule(instance, host, RULES_OF_STRENGTH[strength]) === NONE;
   }
 
   /** Returns whether `host` is a dedicated failover host, which receives instances only through restarts. */
@@ -95,20 +112,10 @@ export class Placement implements Mechanism {
     return this.failoverHosts.has(host);
   }
 
-  /**
-   * Returns whether `host` is accepting instances, is not a dedicated failover host, and has the CPU
-   * generation and free capacity for `instance`. Placement rules are not checked.
-   */
+  /** Returns whether `host` can take `instance` other than by a restart, apart from its placement rules. */
   fits(instance: number, host: number): boolean {
-    const { model, state } = this.context;
-    const group = state.groupOf(instance);
     return (
-      state.isOpen(host) &&
-      !state.isFull(host) &&
-      model.hosts[host].cpuClass >= group.cpuClass &&
-      this.hasCapacity(group, host) &&
-      (state.numa === undefined || state.numa.fits(group, host)) &&
-      !this.failoverHosts.has(host)
+      this.context.state.isOpen(host) && this.check.refusal(instance, host, DEFAULT_PLACEMENT) === undefined
     );
   }
 
@@ -148,13 +155,13 @@ export class Placement implements Mechanism {
    */
   private bestQuarantined(group: InstanceGroup): number {
     const { model, state } = this.context;
-    if (!this.options.useFailoverHosts || state.quarantined.count === 0) return NONE;
+    if (!this.options.isRestart || state.quarantined.count === 0) return NONE;
     this.enforceSoftRules = false;
     let best = NONE;
     for (const host of state.quarantined.among(model.clusters[group.cluster].hosts)) {
       if (state.draining[host] > 0 || state.disabled[host] === 1 || !state.isServing(host)) continue;
       if (best >= 0 && state.placementScore(host) <= state.placementScore(best)) continue;
-      if (this.hasCapacity(group, host) && this.qualifies(host)) best = host;
+      if (this.accepts(host)) best = host;
     }
     return best;
   }
@@ -166,37 +173,5 @@ export class Placement implements Mechanism {
   private indexesFor({ cluster }: InstanceGroup): DisjointIndexes {
     const { freeCapacity } = this.context.state;
     return freeCapacity.confining(this.instance, this.isEnforced) ?? freeCapacity.whole[cluster];
-  }
-
-  /**
-   * Returns whether `host` has enough unreserved CPU and memory for an instance of `group`, ignoring NUMA
-   * nodes.
-   */
-  private hasCapacity(group: InstanceGroup, host: number): boolean {
-    const { model, state } = this.context;
-    const { cores, memory } = model.hosts[host];
-    return (
-      fitsInto(cores - state.reservedCpu[host], group.reservedCpu) &&
-      fitsInto(memory - state.reservedMemory[host], group.reservedMemory)
-    );
-  }
-
-  /**
-   * Returns whether `host` may take the instance of the current search. The caller has already checked the
-   * host's total free capacity.
-   */
-  private qualifies(host: number): boolean {
-    const instance = this.instance;
-    const { model, state } = this.context;
-    const group = state.groupOf(instance);
-    if (model.hosts[host].cpuClass < group.cpuClass || state.isFull(host)) return false;
-    if (!this.options.useFailoverHosts && this.failoverHosts.has(host)) return false;
-    if (state.numa !== undefined && !state.numa.fits(group, host)) return false;
-    if (!this.admits(host)) return false;
-    const { start, items } = state.rules.ofInstance;
-    for (let i = start[instance]; i < start[instance + 1]; i++) {
-      if (this.isEnforced(model.rules[items[i]]) && !state.rules.allows(i, host)) return false;
-    }
-    return true;
   }
 }

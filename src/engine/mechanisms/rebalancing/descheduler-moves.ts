@@ -8,7 +8,7 @@
  * descheduler does not choose where an instance goes, so an eviction can merely move the overload.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { DEFAULT_PLACEMENT } from "../placement/placement.ts";
+import { DEFAULT_PLACEMENT } from "../placement/options.ts";
 import type { ClusterBalance, MoveFinder } from "./balance.ts";
 
 /** The tolerance for rounding errors in sums of reservations, as a share of a host's capacity. */

@@ -5,7 +5,8 @@
 import { NONE } from "../../../kernel/none.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
-import { DEFAULT_PLACEMENT, type Placement, type PlacementOptions } from "../placement/placement.ts";
+import { DEFAULT_PLACEMENT, type PlacementOptions } from "../placement/options.ts";
+import type { Placement } from "../placement/placement.ts";
 
 const STRICT_PLACEMENT: PlacementOptions = { ...DEFAULT_PLACEMENT, requireSoftRules: true };
 

@@ -78,7 +78,6 @@ export class HostEviction implements Mechanism {
    * running.
    */
   private isReplaceable(instance: number): boolean {
-    const { state } = this.context;
-    return state.recoveryOf(instance).by === "automatic" && state.groupOf(instance).restartsElsewhere;
+    return this.context.state.failsOver(instance);
   }
 }

@@ -9,6 +9,7 @@ import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
 import { HOST_UP, STARTING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
+import { restartOptionsOf } from "../placement/options.ts";
 import type { Placement } from "../placement/placement.ts";
 import type { Detection } from "./detection.ts";
 import type { Restart } from "./restart.ts";
@@ -109,15 +110,12 @@ export class LockTakeover implements Mechanism {
 
   private canMove(instance: number, host: number): boolean {
     const { state } = this.context;
-    const wish = {
-      ignoreSeparation: !state.model.clusters[state.clusterOf(instance)].recovery.respectSeparation,
-      useFailoverHosts: true,
-    };
+    const options = restartOptionsOf(state.model.clusters[state.clusterOf(instance)]);
     return (
       state.hostOf[instance] === host &&
       this.hasLostDisks(instance, host) &&
       state.volumeDown[instance] === 0 &&
-      this.deps.placement.hasPlaceFor(instance, wish)
+      this.deps.placement.hasPlaceFor(instance, options)
     );
   }
 

@@ -86,8 +86,7 @@ export class Restart implements Mechanism {
       if (state.phase[instance] === LOST) {
         const { by } = state.recoveryOf(instance);
         if (this.starts.isLeftOff(instance)) this.starts.notifyResponders(instance, this.lostAt.of(instance));
-        else if (by === "automatic" && state.groupOf(instance).restartsElsewhere)
-          this.starts.request(instance);
+        else if (state.failsOver(instance)) this.starts.request(instance);
         else if (by === "operator") this.starts.notifyResponders(instance, engine.queue.now);
       }
       instance = next;

@@ -15,7 +15,8 @@ import { HOST_UP, LOST, RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
-import { DEFAULT_PLACEMENT, type Placement, type PlacementOptions } from "../placement/placement.ts";
+import { DEFAULT_PLACEMENT, type PlacementOptions, restartOptionsOf } from "../placement/options.ts";
+import type { Placement } from "../placement/placement.ts";
 import { FIX_GUEST_TASK, RESET_GUEST_TASK, START_GUEST_TASK } from "../responders/guest-work.ts";
 import type { ManualStarts } from "../responders/people.ts";
 import type { Detection } from "./detection.ts";
@@ -42,7 +43,7 @@ export class InstanceStarts {
   private readonly powerOns: PowerOns;
   private readonly waiting: WaitingList;
   private readonly shortages: RestartShortages;
-  private readonly wishes: readonly PlacementOptions[];
+  private readonly restartOptions: readonly PlacementOptions[];
   private readonly retryTimer: number;
   private readonly dispatchTimer: number;
   private readonly retryStream: Int32Array;
@@ -126,10 +127,7 @@ export class InstanceStarts {
     const count = model.instances.length;
     this.powerOns = new PowerOns(context, (cluster) => this.capacityFreed(cluster));
     this.waiting = new WaitingList(arrays, model.clusters.length, count);
-    this.wishes = model.clusters.map(({ recovery }) => ({
-      ignoreSeparation: !recovery.respectSeparation,
-      useFailoverHosts: true,
-    }));
+    this.restartOptions = model.clusters.map(restartOptionsOf);
     this.retryTimer = timers.block(count, (instance) => this.enqueue(instance));
     this.dispatchTimer = timers.block(model.clusters.length, (cluster) => this.dispatch(cluster));
     this.retryStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|retry`));
@@ -428,7 +426,7 @@ export class InstanceStarts {
     if (
       isUnissued &&
       this.shortages.cachedShortageOf(instance) !== WAITS_FOR_CAPACITY &&
-      this.deps.placement.hasPlaceFor(instance, this.wishes[cluster]) &&
+      this.deps.placement.hasPlaceFor(instance, this.restartOptions[cluster]) &&
       this.awaitsManualStart(instance)
     )
       return this.isRequested[instance] === 0;
@@ -442,13 +440,13 @@ export class InstanceStarts {
     if (shortage === WAITS_FOR_OTHER) {
       // An instance that has never run gets an ordinary placement, which breaks no rules and uses no failover
       // hosts.
-      const wish = isNew ? DEFAULT_PLACEMENT : this.wishes[cluster];
-      const host = this.deps.placement.choose(instance, wish, this.hasSlot);
+      const options = isNew ? DEFAULT_PLACEMENT : this.restartOptions[cluster];
+      const host = this.deps.placement.choose(instance, options, this.hasSlot);
       if (host >= 0) {
         this.startHandled(instance, host);
         return true;
       }
-      shortage = this.deps.placement.hasPlaceFor(instance, wish) ? WAITS_FOR_HOST : WAITS_FOR_CAPACITY;
+      shortage = this.deps.placement.hasPlaceFor(instance, options) ? WAITS_FOR_HOST : WAITS_FOR_CAPACITY;
       if (!isNew) this.shortages.foundNone(instance, shortage);
     }
     if (shortage === WAITS_FOR_HOST) return false;

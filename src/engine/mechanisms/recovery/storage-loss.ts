@@ -8,6 +8,7 @@
 import { sample } from "../../../kernel/distributions.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
+import { restartOptionsOf } from "../placement/options.ts";
 import type { Placement } from "../placement/placement.ts";
 import type { Restart } from "./restart.ts";
 
@@ -47,8 +48,7 @@ export class StorageLoss implements Mechanism {
 
   private restartElsewhere(host: number): void {
     const { model, state } = this.context;
-    const { respectSeparation } = model.clusters[model.hosts[host].cluster].recovery;
-    const wish = { ignoreSeparation: !respectSeparation, useFailoverHosts: true };
+    const options = restartOptionsOf(model.clusters[model.hosts[host].cluster]);
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];
@@ -56,7 +56,7 @@ export class StorageLoss implements Mechanism {
       const { storage, store } = state.groupOf(instance);
       const isOnMirror = model.stores[store]?.kind === "mirrored" && state.groupOf(instance).hangsWithHost;
       const hangs = !isStopped && (storage === "shared" || isOnMirror);
-      if (hangs && this.placement.hasPlaceFor(instance, wish)) this.restart.kill(instance);
+      if (hangs && this.placement.hasPlaceFor(instance, options)) this.restart.kill(instance);
       instance = next;
     }
   }

@@ -9,6 +9,7 @@ import { formatExactPercent, pluralize } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { nameList } from "../../../text/format/name-list.ts";
+import { refusalText } from "../../../text/format/refusal.ts";
 import { formatTerabytes } from "../../../warnings/wording/overload-catalog.ts";
 import { type Blocks, text, warn } from "../../document/document.ts";
 
@@ -59,6 +60,11 @@ function merged(
   );
 }
 
+function outcomeText(cause: keyof typeof OUTCOMES, [{ refusal }]: readonly TriedFailure[]): string {
+  if (refusal === undefined || refusal === "out of service") return OUTCOMES[cause];
+  return `${OUTCOMES[cause]} (the remaining hosts ${refusalText(refusal, true)})`;
+}
+
 function survivalClauses({ clusters }: SizedDesign, survives: boolean): string[] {
   const outcomes = clusters.flatMap(({ name, tried = [] }) =>
     grouped(
@@ -66,21 +72,21 @@ function survivalClauses({ clusters }: SizedDesign, survives: boolean): string[]
       ({ cause }) => cause,
     ).map(([cause, same]) => ({
       name,
-      cause,
+      outcome: cause === null ? undefined : outcomeText(cause, same),
       lost: same.map(({ failure }) => (/^\d/.test(failure) ? failure : `a ${failure}`)).join(" or "),
     })),
   );
-  return grouped(outcomes, ({ cause, lost }) => cause + lost).map(([, same]) => {
-    const [{ cause, lost }] = same;
+  return grouped(outcomes, ({ outcome, lost }) => outcome + lost).map(([, same]) => {
+    const [{ outcome, lost }] = same;
     const names = nameList(
       same.map(({ name }) => name),
       NAMES_MAX,
       " and ",
     );
     const loss = `loss of ${lost}`;
-    return cause === null
+    return outcome === undefined
       ? `all VMs of ${names} survived a simulated ${loss}.`
-      : `${OUTCOMES[cause]} after the ${loss} in ${names}.`;
+      : `${outcome} after the ${loss} in ${names}.`;
   });
 }
 

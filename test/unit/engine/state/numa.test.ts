@@ -44,7 +44,7 @@ describe("a NUMA-bound instance", () => {
     expect([...numa.nodeOf]).toEqual([0, 1, -1, -1]);
     expect(placement.fits(2, 0)).toBe(false);
     expect(placement.fits(3, 0)).toBe(true);
-    expect(placement.choose(2, { ignoreSeparation: true, useFailoverHosts: true }, () => true)).toBe(-1);
+    expect(placement.choose(2, { ignoreSeparation: true, isRestart: true }, () => true)).toBe(-1);
   });
 
   it("needs its memory in the same node as its cores", () => {

@@ -4,7 +4,8 @@
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { DEFAULT_PLACEMENT, Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import { DEFAULT_PLACEMENT } from "../../../../../src/engine/mechanisms/placement/options.ts";
+import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import { HOST_DOWN, HOST_UP } from "../../../../../src/engine/state/phases.ts";
 import type { Rule } from "../../../../../src/model/rules.ts";
 import { sumsOf } from "../../../../validation/oracles/placement.ts";

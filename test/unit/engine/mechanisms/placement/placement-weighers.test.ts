@@ -1,15 +1,13 @@
 /** Tests placement by Nova's weighers, with worked examples and with random clusters against an oracle. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import {
-  Placement,
-  type PlacementOptions,
-} from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import type { PlacementOptions } from "../../../../../src/engine/mechanisms/placement/options.ts";
+import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import type { Rule } from "../../../../../src/model/rules.ts";
 import { normalized, sumsOf } from "../../../../validation/oracles/placement.ts";
 import { hostRule, type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
-const STRICT: PlacementOptions = { ignoreSeparation: false, useFailoverHosts: false };
+const STRICT: PlacementOptions = { ignoreSeparation: false, isRestart: false };
 const ANY = () => true;
 const WEIGHERS = { strategy: "weighers" } as const;
 

@@ -1,9 +1,7 @@
 /** Tests which hosts qualify for an instance and which one is chosen, on directly constructed states. */
 import { describe, expect, it } from "vitest";
-import {
-  Placement,
-  type PlacementOptions,
-} from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import type { PlacementOptions } from "../../../../../src/engine/mechanisms/placement/options.ts";
+import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import {
   HOST_BOOTING,
   HOST_DOWN,
@@ -16,8 +14,8 @@ import {
 import type { Rule } from "../../../../../src/model/rules.ts";
 import { hostRule, type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
-const STRICT: PlacementOptions = { ignoreSeparation: false, useFailoverHosts: false };
-const RELAXED: PlacementOptions = { ignoreSeparation: true, useFailoverHosts: true };
+const STRICT: PlacementOptions = { ignoreSeparation: false, isRestart: false };
+const RELAXED: PlacementOptions = { ignoreSeparation: true, isRestart: true };
 const ANY = () => true;
 const HOSTS = [{}, {}, {}];
 
@@ -117,7 +115,7 @@ describe("the chosen host", () => {
     const admission = { policy: "dedicated", hosts: 1 } as const;
     const { placement } = place({ hosts: HOSTS, groups: [{ count: 3 }], admission }, [0, 1]);
     expect(placement.choose(2, STRICT, ANY)).toBe(0);
-    expect(placement.choose(2, { ignoreSeparation: false, useFailoverHosts: true }, ANY)).toBe(2);
+    expect(placement.choose(2, { ignoreSeparation: false, isRestart: true }, ANY)).toBe(2);
     expect([0, 1, 2].map((host) => placement.fits(2, host))).toEqual([true, true, false]);
   });
 });

@@ -4,7 +4,8 @@
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { DEFAULT_PLACEMENT, Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import { DEFAULT_PLACEMENT } from "../../../../../src/engine/mechanisms/placement/options.ts";
+import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import { HOST_DOWN, LOST } from "../../../../../src/engine/state/phases.ts";
 import type { Rule } from "../../../../../src/model/rules.ts";
 import { rebalancing } from "../rebalancing/rebalancing-setup.ts";
@@ -116,7 +117,7 @@ describe("a hard spread", () => {
     for (const host of [2, 3]) {
       simulation.state.setHostPhase(host, HOST_DOWN);
     }
-    expect(chooser.choose(2, { ignoreSeparation: true, useFailoverHosts: true }, ANY)).toBe(1);
+    expect(chooser.choose(2, { ignoreSeparation: true, isRestart: true }, ANY)).toBe(1);
   });
 });
 

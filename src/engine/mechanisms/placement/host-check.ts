@@ -1,0 +1,71 @@
+/**
+ * Decides whether a host can take an instance, and if not, why. Every placement, and every explanation of a
+ * failed placement, uses this one test.
+ */
+import { NONE } from "../../../kernel/none.ts";
+import type { InstanceGroup } from "../../../model/instances.ts";
+import type { PlacementRefusal } from "../../../model/placement-refusals.ts";
+import type { Rule } from "../../../model/rules.ts";
+import { fitsInto } from "../../state/capacity-index.ts";
+import type { RuleFilter } from "../../state/free-capacity.ts";
+import { RUNNING } from "../../state/phases.ts";
+import type { Context } from "../context.ts";
+import type { FailoverHosts } from "./failover-hosts.ts";
+import type { PlacementOptions } from "./options.ts";
+
+const REFUSAL_OF_RULE: Readonly<Record<Rule["kind"], PlacementRefusal>> = {
+  pin: "host affinity",
+  separate: "anti-affinity rule",
+  spread: "spread rule",
+};
+
+export class HostCheck {
+  private readonly context: Context;
+  private readonly failoverHosts: FailoverHosts;
+
+  constructor(context: Context, failoverHosts: FailoverHosts) {
+    this.context = context;
+    this.failoverHosts = failoverHosts;
+  }
+
+  /**
+   * Returns why `host`, which must be in service, cannot take `instance`, or undefined if it can. Only the
+   * placement rules that pass `isEnforced` count, and none without that filter.
+   */
+  refusal(
+    instance: number,
+    host: number,
+    { isRestart }: PlacementOptions,
+    isEnforced?: RuleFilter,
+  ): PlacementRefusal | undefined {
+    const { model, state } = this.context;
+    if (!isRestart && this.failoverHosts.has(host)) return "failover host";
+    const rule = isEnforced === undefined ? NONE : this.violatedRule(instance, host, isEnforced);
+    if (rule !== NONE) return REFUSAL_OF_RULE[model.rules[rule].kind];
+    const isMigration = !isRestart && state.phase[instance] === RUNNING;
+    if (isMigration && model.liveState?.mayMigrate(instance, state.hostOf[instance], host) === false)
+      return "incompatible";
+    const group = state.groupOf(instance);
+    if (model.hosts[host].cpuClass < group.cpuClass) return "CPU generation";
+    return this.capacityRefusal(group, host);
+  }
+
+  /** Returns the first rule that passes `isEnforced` and keeps `instance` off `host`, or -1. */
+  violatedRule(instance: number, host: number, isEnforced: RuleFilter): number {
+    const { model, state } = this.context;
+    const { start, items } = state.rules.ofInstance;
+    for (let i = start[instance]; i < start[instance + 1]; i++) {
+      if (isEnforced(model.rules[items[i]]) && !state.rules.allows(i, host)) return items[i];
+    }
+    return NONE;
+  }
+
+  private capacityRefusal(group: InstanceGroup, host: number): PlacementRefusal | undefined {
+    const { model, state } = this.context;
+    const { cores, memory } = model.hosts[host];
+    if (state.isFull(host)) return "instance limit";
+    if (!fitsInto(memory - state.reservedMemory[host], group.reservedMemory)) return "memory full";
+    if (!fitsInto(cores - state.reservedCpu[host], group.reservedCpu)) return "CPU full";
+    return state.numa === undefined || state.numa.fits(group, host) ? undefined : "NUMA nodes full";
+  }
+}

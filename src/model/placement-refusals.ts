@@ -1,0 +1,20 @@
+/** The reasons for which a host cannot take a VM, in the order in which the engine checks them. */
+
+export const PLACEMENT_REFUSALS = [
+  "out of service",
+  "failover host",
+  "host affinity",
+  "anti-affinity rule",
+  "spread rule",
+  "incompatible",
+  "CPU generation",
+  "instance limit",
+  "memory full",
+  "CPU full",
+  "NUMA nodes full",
+] as const;
+export type PlacementRefusal = (typeof PLACEMENT_REFUSALS)[number];
+
+export function isPlacementRefusal(name: string): name is PlacementRefusal {
+  return (PLACEMENT_REFUSALS as readonly string[]).includes(name);
+}
