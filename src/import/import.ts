@@ -20,7 +20,7 @@ import { fillGaps } from "./join/gaps.ts";
 import { joinNodes } from "./join/nodes.ts";
 import { joinPlaces, notePartialPlaces } from "./join/places.ts";
 import { joinStretchedStorage } from "./join/stretched-storage.ts";
-import { excludeHostsWithTooFewThreads } from "./join/widths.ts";
+import { recordWidths } from "./join/widths.ts";
 import { joinWitnesses } from "./join/witnesses.ts";
 import { readFiles } from "./read-files.ts";
 import { ESTATE_FILE, type Estate, writeEstate } from "./write/estate.ts";
@@ -117,7 +117,7 @@ export async function readInventory(
   joinStretchedStorage(inventory);
   notePartialPlaces(inventory, omitted, inferred);
   joinCeph(inventory);
-  for (const cluster of inventory.clusters) excludeHostsWithTooFewThreads(cluster);
+  for (const cluster of inventory.clusters) recordWidths(cluster, inventory);
   fillGaps(inventory);
   if (inventory.clusters.length === 0) {
     const what =

@@ -6,6 +6,7 @@
 import type { HostReserve, LimitScope } from "../analysis/whatif/site.ts";
 import type { CheckName } from "../catalog/checks/index.ts";
 import type { HostRefusal } from "../catalog/checks/refusal.ts";
+import type { HostSize } from "../model/host-size.ts";
 import type { RawMap } from "../scenario/paths.ts";
 import { UsageError } from "../usage-error.ts";
 import type { InventoryApplications, InventoryService, ObservedCall } from "./applications.ts";
@@ -194,6 +195,8 @@ export interface InventoryHost {
   readonly sockets?: number;
   readonly threadsPerCore?: number;
   memory?: number;
+  /** The range of sizes that the exports allow. An amount that they lack is infinite. */
+  size?: { readonly least: HostSize; readonly most: HostSize };
   /** The speed of the host's fastest network link, in Gb/s. */
   network?: number;
   /**
@@ -258,6 +261,8 @@ export interface Vm {
   readonly host?: InventoryHost;
   cpu?: number;
   memory?: number;
+  /** The smallest host for the VM's real size, on a platform that has such a limit. */
+  minimumHost?: HostSize;
   /** The number of cores that the VM keeps busy. */
   readonly busy?: number;
   /** The bytes of its memory that the VM has touched. */

@@ -1,6 +1,7 @@
 /** Hosts: their capacity and the failure domains that they depend on. */
 import type { Distribution } from "../kernel/distributions.ts";
 import type { Requirement } from "./domains.ts";
+import type { HostSize } from "./host-size.ts";
 
 export interface Host {
   readonly name: string;
@@ -9,6 +10,7 @@ export interface Host {
   readonly cores: number;
   /** The memory available to instances, in bytes, excluding what the platform reserves for itself. */
   readonly memory: number;
+  readonly size: HostSize;
   /** What the platform reserves for itself in addition to `cores` and `memory`, if it reserves anything. */
   readonly reserved?: { readonly cores: number; readonly memory: number };
   /** The raw disk capacity for a replicated datastore, in bytes, if the scenario states it. */

@@ -1,6 +1,7 @@
 /** Instances: the virtual machines, or the pods of a nested cluster, that run on a cluster's hosts. */
 
 import type { Distribution } from "../kernel/distributions.ts";
+import type { HostSize } from "./host-size.ts";
 import type { Workload } from "./kubernetes.ts";
 import type { PlacementPolicy } from "./policies/placement.ts";
 import type { RecoveryPolicy } from "./policies/recovery.ts";
@@ -111,6 +112,8 @@ export interface InstanceGroup {
   readonly numaBound: boolean;
   /** Whether the instance's memory must be backed by huge pages. */
   readonly hugePages: boolean;
+  /** The smallest host on which the instance can run. */
+  readonly minimumHost: HostSize;
   /** The oldest CPU generation on which the instance can run. */
   readonly cpuClass: number;
   /** The rate at which the guest dirties memory during a live migration, in bytes per second. */

@@ -8,6 +8,8 @@ export const PLACEMENT_REFUSALS = [
   "spread rule",
   "incompatible",
   "CPU generation",
+  "too few threads",
+  "too little memory",
   "instance limit",
   "memory full",
   "CPU full",

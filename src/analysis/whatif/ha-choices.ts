@@ -4,6 +4,7 @@
  * engine instead takes a node that fits. No export shows the scheduler, so a bad choice is an unknown.
  */
 import { PROXMOX_CHECKS } from "../../catalog/checks/proxmox.ts";
+import { sizeRefusal } from "../../model/host-size.ts";
 import type { LiveSite, SiteGap, SiteInstance } from "./site.ts";
 
 /** The priority of a node that a guest's node affinity does not list. */
@@ -94,11 +95,17 @@ class HaManager {
     const limit = this.#site.limits.find(
       ({ instances, excluded }) => excluded.has(node.host) && instances.includes(vm),
     );
-    if (limit === undefined && node.freeMemory >= 0) return undefined;
-    const problem = limit?.refusal.singular ?? "may lack the memory for it";
+    const { hosts, groups, instances } = this.#site.model;
+    const { minimumHost } = groups[instances[vm].group];
+    const isNarrow = sizeRefusal(hosts[node.host].size, minimumHost) !== undefined;
+    if (limit === undefined && !isNarrow && node.freeMemory >= 0) return undefined;
+    const lack = isNarrow
+      ? `lacks the ${minimumHost.threads} CPU threads that it needs`
+      : "may lack the memory for it";
+    const problem = limit?.refusal.singular ?? lack;
     return {
       text: `HA may move ${name} to ${node.name}, which ${problem}. By default, HA chooses only by priority and by the number of guests.`,
-      check: limit?.check ?? "capacity",
+      check: limit?.check ?? (isNarrow ? "width" : "capacity"),
       instances: [vm],
       // A guest that does not fit can harm the others on its new node.
       hosts: [node.host],

@@ -3,7 +3,7 @@
  * pod or VM, such as "stays Pending: 2 nodes lack memory, 1 is cordoned".
  */
 import type { CheckName } from "../../catalog/checks/index.ts";
-import { type HostRefusal, stateRefusal } from "../../catalog/checks/refusal.ts";
+import { type HostRefusal, lackRefusal, stateRefusal } from "../../catalog/checks/refusal.ts";
 import { POD_PENDING } from "../../engine/mechanisms/kubernetes/pod-table.ts";
 import { DEFAULT_PLACEMENT, restartOptionsOf } from "../../engine/mechanisms/placement/options.ts";
 import type { RefusedPlacement } from "../../engine/mechanisms/placement/placement.ts";
@@ -146,6 +146,16 @@ function wordedRefusal(
       const rules = site.instances[vm]?.rules;
       return is(rules ? `excluded by ${rules.join(" or ")}` : "reserved for the control plane", "host-rules");
     }
+    case "too few threads": {
+      const { threads } = state.groupOf(vm).minimumHost;
+      return { ...lackRefusal(`the ${threads} CPU threads that it needs`), check: "width" };
+    }
+    case "too little memory":
+      return {
+        singular: "has less memory than the server",
+        plural: "have less memory than the server",
+        check: "capacity",
+      };
     default:
       return is(site.clusters[state.clusterOf(vm)].whyFull ?? "too full", "capacity");
   }

@@ -68,6 +68,10 @@ export const nutanix: Platform = {
     placement: {
       strategy: sourced("most-free", `${ADS}: selects the host with the least contention`),
       countsDemand: assumed(true, "contention follows from CPU usage, as on vSphere"),
+      needsHostThreads: assumed(
+        true,
+        "as on vSphere; Nutanix advises against a VM that is wider than its host",
+      ),
     },
     migration: {
       ...QEMU_MIGRATION,

@@ -25,6 +25,7 @@ import {
 const EVACUATE = "nova/doc/source/admin/evacuate.rst";
 const COMPUTE = "nova/conf/compute.py";
 const LIBVIRT = "nova/conf/libvirt.py";
+const INVENTORY = "nova/virt/libvirt/driver.py update_provider_tree";
 const ENGINE = "masakari/conf/engine.py";
 const HOST_FAILURE = "masakari/engine/drivers/taskflow/host_failure.py";
 const HANDLE_HOST = "masakarimonitors/hostmonitor/host_handler/handle_host.py";
@@ -144,6 +145,8 @@ export const openstack: Platform = {
     },
     placement: {
       strategy: sourced("weighers", "nova/weights.py, nova/conf/scheduler.py"),
+      needsHostThreads: sourced(true, `${INVENTORY}: max_unit of VCPU`),
+      needsHostMemory: sourced(true, `${INVENTORY}: max_unit of MEMORY_MB`),
     },
     migration: {
       ...LIBVIRT_MIGRATION,

@@ -66,6 +66,10 @@ export const proxmox: Platform = {
         "most-free",
         `${DOCS}: selects the node with the fewest services, modeled as the node with the most free capacity`,
       ),
+      needsHostThreads: sourced(
+        true,
+        `${QEMU_SERVER} config_to_command: a VM with more vCPUs does not start`,
+      ),
     },
     migration: {
       ...QEMU_MIGRATION,

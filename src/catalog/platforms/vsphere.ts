@@ -192,6 +192,7 @@ export const vsphere: Platform = {
     placement: {
       strategy: sourced("most-free", "vSphere 8.0 GUID-FA8B166D: VMs are placed by free capacity"),
       countsDemand: assumed(true, "in exports of real clusters with idle CPUs, memory is spread evenly"),
+      needsHostThreads: sourced(true, "vSphere API, faults NotEnoughCpus and NotEnoughLogicalCpus"),
     },
     migration: {
       enabled: sourced(true, "vMotion"),

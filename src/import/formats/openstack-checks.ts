@@ -106,23 +106,6 @@ export function limitByHypervisorType(
 }
 
 /**
- * Keeps each server off the hosts that have less total memory than the server. Placement's `max_unit` forbids
- * such a host, whatever the allocation ratio is.
- */
-export function limitByMemory(cluster: InventoryCluster): void {
-  for (const vm of cluster.vms) {
-    const { memory } = vm;
-    if (memory === undefined) continue;
-    limitHosts(cluster, vm, {
-      check: "capacity",
-      refusal: { singular: "has less memory than the server", plural: "have less memory than the server" },
-      key: String(memory),
-      accepts: (host) => (host.memory || Infinity) >= memory,
-    });
-  }
-}
-
-/**
  * Records the servers that cannot leave their host: running ones on a host whose compute service is down, and
  * stopped ones. Call this once the states of the hosts are known.
  */

@@ -34,7 +34,6 @@ import {
   type ListedServer,
   limitByAggregates,
   limitByHypervisorType,
-  limitByMemory,
   recordHeldCapacity,
   STOPPED_STATES,
 } from "./openstack-checks.ts";
@@ -121,7 +120,6 @@ export const openstack: Format = {
     recordHeldCapacity(hypervisors, servers, platformDefaultsOf("openstack").hosts.any.reserved?.memory ?? 0);
     noteStoppedServers(cloud, servers);
     limitByHypervisorType(cluster, hypervisors);
-    limitByMemory(cluster);
     addServices(cloud);
     checkSourceHosts(cluster, servers);
     addAggregates(cloud, servers);

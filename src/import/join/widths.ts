@@ -1,11 +1,10 @@
-/**
- * Keeps each VM off the hosts that have fewer CPU threads than it has vCPUs, because it could not start
- * there.
- */
-import { CHECK_TABLES } from "../../catalog/checks/index.ts";
+/** Records the real sizes that decide whether a VM is too large for a host. */
 import { lackRefusal } from "../../catalog/checks/refusal.ts";
-import type { InventoryCluster, InventoryHost } from "../inventory.ts";
-import { limitHosts, recordInputs } from "../restrictions.ts";
+import { type HostSize, minimumHostOf, sizeRefusal } from "../../model/host-size.ts";
+import type { Inventory, InventoryCluster, InventoryHost, Vm } from "../inventory.ts";
+import { addNote } from "../notes/add.ts";
+import { platformDefaultsOf } from "../platform-defaults.ts";
+import { addFact, limitHosts, recordInputs } from "../restrictions.ts";
 
 /** The platforms whose exports count each hardware thread as a core. */
 const COUNTS_THREADS = ["openstack", "proxmox"];
@@ -13,34 +12,61 @@ const COUNTS_THREADS = ["openstack", "proxmox"];
 const THREADS_PER_CORE_MAX = 2;
 
 /**
- * Excludes the hosts that are too small for a VM's vCPUs. Call it before missing sizes are filled in, because
- * an assumed size must not exclude a host.
+ * Sets the `size` of each host and the `minimumHost` of each VM. Call it before missing sizes are filled in,
+ * because an assumed size must not exclude a host.
  */
-export function excludeHostsWithTooFewThreads(cluster: InventoryCluster): void {
-  if (!("width" in CHECK_TABLES[cluster.platform].checks)) return;
-  const threadsPerCore = (host: InventoryHost): number | undefined =>
-    COUNTS_THREADS.includes(cluster.platform) ? 1 : host.threadsPerCore || undefined;
-  const fewestCores = cluster.hosts.reduce(
-    (fewest, { cores }) => Math.min(fewest, cores ?? Infinity),
-    Infinity,
-  );
+export function recordWidths(cluster: InventoryCluster, inventory: Inventory): void {
+  const { placement } = platformDefaultsOf(cluster.platform).policies;
+  if (!placement.needsHostThreads) return;
+  for (const host of cluster.hosts) host.size = sizeRangeOf(host, cluster.platform);
+  const sizes = cluster.hosts.flatMap(({ size }) => size ?? []);
+  const smallest = {
+    threads: sizes.reduce((fewest, { least }) => Math.min(fewest, least.threads), Infinity),
+    memory: sizes.reduce((lowest, { least }) => Math.min(lowest, least.memory), Infinity),
+  };
+  const undecided: Vm[] = [];
   for (const vm of cluster.vms) {
-    const { cpu = 0 } = vm;
     // A Proxmox VE container also starts on a host with fewer cores, where it gets only as many as the host
     // has.
-    if (cpu <= fewestCores || vm.resource?.startsWith("ct:")) continue;
-    limitHosts(cluster, vm, {
-      check: "width",
-      refusal: lackRefusal(`the ${cpu} CPU threads that it needs`),
-      accepts: (host) => {
-        const { cores = Infinity } = host;
-        const threads = threadsPerCore(host);
-        if (cores >= cpu) return true;
-        if (threads !== undefined) return cores * threads >= cpu;
-        return cores * THREADS_PER_CORE_MAX < cpu ? false : undefined;
-      },
-      unless: "the hosts use hyperthreading, which the exports do not say",
-    });
-    recordInputs(cluster, { width: cluster.hosts.every(threadsPerCore) });
+    const minimum = minimumHostOf(placement, vm.resource?.startsWith("ct:") ? {} : vm);
+    vm.minimumHost = minimum;
+    if (sizeRefusal(smallest, minimum) === undefined) continue;
+    if (sizes.some(({ least, most }) => sizeRefusal(least, minimum) && !sizeRefusal(most, minimum)))
+      undecided.push(vm);
+    if (isTooSmall(vm.host, minimum))
+      addFact(
+        vm,
+        "width",
+        "doubt",
+        "runs although it is larger than its host, so the exports are inconsistent",
+      );
+    else if (!inventory.keepsLiveState) confineToLargeHosts(cluster, vm, minimum);
   }
+  recordInputs(cluster, { width: undecided.length === 0 });
+  // An estate gives a VM at most the cores of the largest host, so only unequal hosts can refuse it.
+  const isUnequal = sizes.some(({ least }) => least.threads > smallest.threads);
+  addNote(inventory, "unknown-threads", isUnequal ? undecided : [], { machines: undecided });
+}
+
+function sizeRangeOf(host: InventoryHost, platform: string): InventoryHost["size"] {
+  const [cores, memory] = [host.cores || Infinity, host.memory || Infinity];
+  const perCore = COUNTS_THREADS.includes(platform) ? 1 : host.threadsPerCore;
+  return {
+    least: { threads: cores * (perCore || 1), memory },
+    most: { threads: cores * (perCore || THREADS_PER_CORE_MAX), memory },
+  };
+}
+
+function isTooSmall(host: InventoryHost | undefined, minimum: HostSize): boolean {
+  return host?.size !== undefined && sizeRefusal(host.size.most, minimum) !== undefined;
+}
+
+/** An instance group has the mean size of its VMs, so an estate lists the hosts that fit their real sizes. */
+function confineToLargeHosts(cluster: InventoryCluster, vm: Vm, minimum: HostSize): void {
+  limitHosts(cluster, vm, {
+    check: cluster.hosts.some((host) => isTooSmall(host, { ...minimum, memory: 0 })) ? "width" : "capacity",
+    refusal: lackRefusal("the size of the VM"),
+    key: JSON.stringify(minimum),
+    accepts: (host) => !isTooSmall(host, minimum),
+  });
 }

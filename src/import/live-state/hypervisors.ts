@@ -13,6 +13,7 @@ import type { ClusterDraft, SiteDraft } from "./draft.ts";
 import { addRules } from "./rules.ts";
 import { addDatastoreReplicas } from "./storage.ts";
 import { addVms } from "./vms.ts";
+import { addWidths } from "./widths.ts";
 
 export function addHypervisors(draft: SiteDraft, written: WrittenCluster, names: EstateNames): ClusterDraft {
   const { name, source } = written;
@@ -27,6 +28,7 @@ export function addHypervisors(draft: SiteDraft, written: WrittenCluster, names:
   };
   addHosts(draft, cluster, names);
   addVms(draft, cluster);
+  addWidths(draft, cluster);
   addRules(draft, cluster);
   addClusterFacts(draft, cluster);
   addControlPlaneAssumptions(draft, cluster);

@@ -62,6 +62,14 @@ export const MACHINE_NOTES = {
     remedy: null,
     groupKeys: ["cpu|memory"],
   },
+  "unknown-threads": {
+    kind: "assumed",
+    objects: "VM",
+    affects: ["estimate", "sizing"],
+    text: (subject) =>
+      `Hosts are assumed to lack hyperthreading, so some have too few CPU threads for ${subject}.`,
+    remedy: 'Export the threads of the hosts, or set their "threadsPerCore".',
+  },
   "missing-disk-sizes": {
     kind: "assumed",
     objects: "VM",

@@ -229,7 +229,11 @@ function sizeOf(context: ClusterWriteContext, vms: readonly Vm[], hosts: readonl
     cpu: roundToThreeDigits(mean(vms, ({ cpu }) => cpu)),
     memory: roundToThreeDigits(mean(vms, ({ memory }) => memory) / GIB) * GIB,
   };
-  const size = shrinkToFitHost(whole, hosts);
+  const fitting = shrinkToFitHost(whole, hosts);
+  // The engine would keep a container off a narrow host, although it runs there on fewer cores.
+  const runsAnywhere = vms.every(({ minimumHost }) => minimumHost?.threads === 0);
+  const narrowest = Math.min(...hosts.map(({ room }) => roundToThreeDigits(room.cpu, Math.floor)));
+  const size = runsAnywhere ? { ...fitting, cpu: Math.min(fitting.cpu, narrowest) } : fitting;
   const isCut = size.cpu < whole.cpu || size.memory < whole.memory;
   addNote(context, "reduced-vm-sizes", isCut ? vms : [], { machines: vms });
   return size;

@@ -9,6 +9,10 @@ export interface PlacementPolicy {
   readonly strategy: "most-free" | "weighers";
   /** Whether "most-free" counts the CPU that instances demand at their daily peak, instead of their vCPUs. */
   readonly countsDemand?: boolean;
+  /** Whether a host must have at least as many CPU threads as an instance has vCPUs. */
+  readonly needsHostThreads?: boolean;
+  /** Whether a host must have at least the memory of an instance, even if memory is overcommitted. */
+  readonly needsHostMemory?: boolean;
   /** The maximum number of instances on one host. */
   readonly maxPerHost: number;
   /** The memory that the platform reserves for each instance in addition to the guest's, in bytes. */

@@ -150,6 +150,7 @@ function makeHost(
   return {
     cores: size.cpu - (reserved?.cpu ?? 0),
     memory,
+    size: { threads: size.cpu * (spec.threadsPerCore ?? 1), memory: size.memory },
     ...((reserved?.cpu || reserved?.memory) && {
       reserved: { cores: reserved.cpu ?? 0, memory: reserved.memory ?? 0 },
     }),

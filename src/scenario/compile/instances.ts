@@ -4,6 +4,7 @@
  */
 import { fitsEmptyHost } from "../../engine/state/numa.ts";
 import { type Distribution, isNever } from "../../kernel/distributions.ts";
+import { minimumHostOf } from "../../model/host-size.ts";
 import type { Host } from "../../model/hosts.ts";
 import type { GroupRecovery, InstanceGroup } from "../../model/instances.ts";
 import { grouped } from "../../text/format/grouped.ts";
@@ -174,6 +175,7 @@ function makeGroup(
     eviction: spec.eviction ?? cluster.eviction,
     numaBound: pinned || hugePages,
     hugePages,
+    minimumHost: minimumHostOf(cluster.policies.placement, spec),
     cpuClass: spec.generation,
     dirtyRate,
     neededMemory: Math.max(spec.activeMemory ?? cluster.activeMemory, 1 - reclaimable) * memory,

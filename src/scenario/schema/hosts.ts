@@ -24,7 +24,7 @@ const hostKeys = {
   sockets: optional(count(1, 64), "CPU sockets per host, for the licenses of a sizing: `sockets: 2`"),
   threadsPerCore: optional(
     count(1, 8),
-    "hardware threads per core, for the vCPU ratio of a sizing or translation: `threadsPerCore: 2`; by default 1",
+    "hardware threads per core, which limit the vCPUs of one VM, and count in the vCPU ratio of a sizing or translation: `threadsPerCore: 2`; by default 1",
   ),
   memory: optional(quantity("size", { isPositive: true }), "memory per host"),
   reserved: optional(capacity, "CPU and memory reserved for the platform (system overhead)"),

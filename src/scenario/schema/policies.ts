@@ -187,6 +187,8 @@ export const POLICY_SETTINGS: PolicySettings = {
       "host selection: the most free capacity, or Nova-style weighers for memory, CPU and soft rules",
     ),
     countsDemand: does("free capacity counts the CPU that instances demand, instead of their vCPUs"),
+    needsHostThreads: does("a host must have at least as many CPU threads as an instance has vCPUs"),
+    needsHostMemory: does("a host must have at least the memory of an instance, despite overcommitment"),
     maxPerHost: policy(count(), 1_000_000, "maximum number of instances on one host"),
     overhead: policy(size, "0B", "memory overhead per instance"),
     overheadPerCpu: policy(size, "0B", "additional memory overhead per vCPU"),

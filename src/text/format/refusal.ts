@@ -23,6 +23,8 @@ const SUFFIXES: Readonly<Record<AnyRefusal, readonly [singular: string, plural: 
   "spread rule": ["is", "are", "excluded by a spread rule"],
   incompatible: ["is", "are", "incompatible"],
   "CPU generation": ["has", "have", "an older CPU generation"],
+  "too few threads": ["has", "have", "fewer CPU threads than the VM has vCPUs"],
+  "too little memory": ["has", "have", "less memory than the VM"],
   "instance limit": ["is", "are", "at the limit on instances"],
   "memory full": ["lacks", "lack", "free memory"],
   "CPU full": ["lacks", "lack", "free CPU"],

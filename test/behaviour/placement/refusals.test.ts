@@ -41,7 +41,7 @@ test("a replay names the limit on instances, and a failover host", () => {
 });
 
 test("a replay gives the reason of the host that passes the most checks", () => {
-  const hosts = { a: { generation: 2 }, b: { generation: 2, memory: "4GiB" }, d: {} };
+  const hosts = { a: { generation: 2 }, b: { generation: 2, reserved: { memory: "124GiB" } }, d: {} };
   expect(replayOf(site("openstack", { hosts, instances: { vm: { generation: 2 } } }, FAIL))).toContain(
     "the remaining hosts lack free memory",
   );

@@ -3,6 +3,7 @@
  * failed placement, uses this one test.
  */
 import { NONE } from "../../../kernel/none.ts";
+import { sizeRefusal } from "../../../model/host-size.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import type { PlacementRefusal } from "../../../model/placement-refusals.ts";
 import type { Rule } from "../../../model/rules.ts";
@@ -46,8 +47,9 @@ export class HostCheck {
     if (isMigration && model.liveState?.mayMigrate(instance, state.hostOf[instance], host) === false)
       return "incompatible";
     const group = state.groupOf(instance);
-    if (model.hosts[host].cpuClass < group.cpuClass) return "CPU generation";
-    return this.capacityRefusal(group, host);
+    const { cpuClass, size } = model.hosts[host];
+    if (cpuClass < group.cpuClass) return "CPU generation";
+    return sizeRefusal(size, group.minimumHost) ?? this.capacityRefusal(group, host);
   }
 
   /** Returns the first rule that passes `isEnforced` and keeps `instance` off `host`, or -1. */

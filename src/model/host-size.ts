@@ -1,0 +1,22 @@
+/** The rule that a single VM must not be larger than its host, however far the host may be overcommitted. */
+import type { PlacementRefusal } from "./placement-refusals.ts";
+import type { PlacementPolicy } from "./policies/placement.ts";
+
+/** The CPU threads and the bytes of memory of a whole host, including what the platform reserves. */
+export interface HostSize {
+  readonly threads: number;
+  readonly memory: number;
+}
+
+/** Returns the smallest host that `policy` allows for a VM. An amount that the policy ignores is 0. */
+export function minimumHostOf(
+  { needsHostThreads, needsHostMemory }: PlacementPolicy,
+  { cpu = 0, memory = 0 }: { readonly cpu?: number; readonly memory?: number },
+): HostSize {
+  return { threads: needsHostThreads ? cpu : 0, memory: needsHostMemory ? memory : 0 };
+}
+
+export function sizeRefusal(host: HostSize, minimum: HostSize): PlacementRefusal | undefined {
+  if (host.threads < minimum.threads) return "too few threads";
+  return host.memory < minimum.memory ? "too little memory" : undefined;
+}
