@@ -13,7 +13,7 @@ export interface Host {
   readonly size: HostSize;
   /** What the platform reserves for itself in addition to `cores` and `memory`, if it reserves anything. */
   readonly reserved?: { readonly cores: number; readonly memory: number };
-  /** The raw disk capacity for a replicated datastore, in bytes, if the scenario states it. */
+  /** The raw disk capacity for a replicated datastore or local disks, in bytes, if the scenario states it. */
   readonly disk?: number;
   /** The number of NUMA nodes, among which the host's cores and memory are divided equally. */
   readonly numaNodes: number;

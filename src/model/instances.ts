@@ -99,6 +99,8 @@ export interface InstanceGroup {
   readonly hangsWithHost: boolean;
   /** The size of the instance's volume in its datastore, in bytes. */
   readonly disk: number;
+  /** The bytes that the instance claims on its host's disk, if the platform counts its local disk. */
+  readonly localDisk?: number;
   /** Whether the instance can be live-migrated. */
   readonly migratable: boolean;
   /** Whether the instance can be restarted on a different host. */

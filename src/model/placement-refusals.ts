@@ -11,6 +11,7 @@ export const PLACEMENT_REFUSALS = [
   "too few threads",
   "too little memory",
   "instance limit",
+  "disk full",
   "memory full",
   "CPU full",
   "NUMA nodes full",

@@ -147,6 +147,10 @@ export const openstack: Platform = {
       strategy: sourced("weighers", "nova/weights.py, nova/conf/scheduler.py"),
       needsHostThreads: sourced(true, `${INVENTORY}: max_unit of VCPU`),
       needsHostMemory: sourced(true, `${INVENTORY}: max_unit of MEMORY_MB`),
+      claimsLocalDisk: sourced(
+        true,
+        `nova/scheduler/utils.py: a server without a boot volume requests DISK_GB; ${COMPUTE} initial_disk_allocation_ratio 1.0`,
+      ),
     },
     migration: {
       ...LIBVIRT_MIGRATION,

@@ -60,6 +60,7 @@ export function withAmpleHosts(model: Model, placement: SampledPlacement): Model
       memory: AMPLE * host.memory,
       hugePages: AMPLE * host.hugePages,
     })),
+    groups: model.groups.map((group) => ({ ...group, localDisk: undefined })),
     clusters: model.clusters.map((cluster) => ({
       ...cluster,
       placement: { ...cluster.placement, maxPerHost: AMPLE * cluster.placement.maxPerHost },

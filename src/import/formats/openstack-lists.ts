@@ -64,11 +64,22 @@ export const SERVERS = listOf(
     "Flavor ID": id.nullish(),
     "Flavor Name": text,
     Flavor: text,
+    "Image ID": text,
+    "Image Name": text,
+    Image: text,
   }),
 );
 export const FLAVORS = listOf(
   (item) => "VCPUs" in item && "RAM" in item,
-  z.object({ ID: id, Name: text, VCPUs: size, RAM: size, Properties: properties.optional() }),
+  z.object({
+    ID: id,
+    Name: text,
+    VCPUs: size,
+    RAM: size,
+    Disk: size,
+    Ephemeral: size,
+    Properties: properties.optional(),
+  }),
 );
 export const GROUPS = listOf(
   (item) => "ID" in item && ("Policy" in item || "Policies" in item),

@@ -13,6 +13,7 @@ import {
   addCluster,
   addVm,
   findOrAddHost,
+  GIB,
   type Inventory,
   type InventoryCluster,
   type InventoryHost,
@@ -40,11 +41,13 @@ import {
 import {
   AGGREGATES,
   FLAVORS,
+  type Flavor,
   GROUPS,
   HYPERVISORS,
   type Hypervisor,
   SERVERS,
   SERVICES,
+  type Server,
 } from "./openstack-lists.ts";
 
 const RUNNING = /^(ACTIVE|MIGRATING|(HARD_)?REBOOT|(VERIFY_|REVERT_)?RESIZE|REBUILD|RESCUE|PASSWORD)$/;
@@ -70,11 +73,10 @@ export const openstack: Format = {
     [HYPERVISORS, SERVERS, FLAVORS, GROUPS, AGGREGATES, SERVICES].some(({ mark }) => items.some(mark)),
   irrelevant: [
     {
-      reason: "Addresses, images, owners and descriptions do not affect placement or recovery.",
+      reason: "Addresses, owners and descriptions do not affect placement or recovery.",
       fields: [
         "Host IP",
         "Networks",
-        /^Image( Name| ID)?$/,
         /^(Project|User) I[Dd]$/,
         "Is Public",
         "Description",
@@ -297,6 +299,7 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): ListedServ
       isPinnedToZone: pinned === undefined ? undefined : Boolean(pinned),
       cpu: flavor?.VCPUs,
       memory: flavor?.RAM && flavor.RAM * MIB,
+      disk: imageDiskOf(server, flavor),
       settings: {},
     };
     const entry = { server, flavor, vm, host, runs };
@@ -307,9 +310,22 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): ListedServ
     if (runs && flavor?.Properties?.some(([key, value]) => isUnmodeled(key) && value !== "shared"))
       restricted.push(vm);
   }
+  const fromImages = cluster.vms.filter(({ disk }) => disk !== undefined);
+  addNote(inventory, "assumed-shared-disks", fromImages);
   addNote(inventory, "openstack-vms-not-running", unsettled);
   addNote(inventory, "openstack-host-devices", restricted, { machines: restricted });
   return all;
+}
+
+/**
+ * Returns the bytes of the disks that Nova creates for a server that was booted from an image. The size of a
+ * boot volume is not in the exports.
+ */
+function imageDiskOf(server: Server, flavor: Flavor | undefined): number | undefined {
+  const image = server["Image ID"] ?? server["Image Name"] ?? server.Image;
+  // The client prints "N/A (booted from volume)", and older ones print nothing.
+  if (image === undefined || image.startsWith("N/A") || flavor?.Disk === undefined) return undefined;
+  return (flavor.Disk + (flavor.Ephemeral ?? 0)) * GIB;
 }
 
 /** Warns if the hypervisors report more used vCPUs than `servers` explain, as after a truncated list. */

@@ -31,6 +31,17 @@ export const OPENSTACK_NOTES = {
     text: () => "Each hypervisor vCPU (a hardware thread) counts as one core.",
     remedy: null,
   },
+  "assumed-shared-disks": {
+    kind: "assumed",
+    objects: "VM",
+    noun: "server",
+    affects: ["estimate", "sizing"],
+    text: (subject) =>
+      `Shared storage is assumed for ${subject} without a boot volume. Local disks would limit where they fit.`,
+    remedy: 'If the disks are local, set "storage: empty" and the "disk" of the hosts.',
+    isRemedyUnprinted: true,
+    key: "storage",
+  },
   "openstack-offline-hosts": {
     gapName: "offline-hosts",
     variant: 1,

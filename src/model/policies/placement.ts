@@ -13,6 +13,8 @@ export interface PlacementPolicy {
   readonly needsHostThreads?: boolean;
   /** Whether a host must have at least the memory of an instance, even if memory is overcommitted. */
   readonly needsHostMemory?: boolean;
+  /** Whether the local disks of the instances on a host must fit into the host's `disk`. */
+  readonly claimsLocalDisk?: boolean;
   /** The maximum number of instances on one host. */
   readonly maxPerHost: number;
   /** The memory that the platform reserves for each instance in addition to the guest's, in bytes. */

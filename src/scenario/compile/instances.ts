@@ -169,6 +169,7 @@ function makeGroup(
     ...place,
     ...timeoutOf(scope, spec),
     disk,
+    ...(isInHost && cluster.policies.placement.claimsLocalDisk && { localDisk: disk }),
     migratable:
       (!isInHost || (cluster.policies.migration.diskBandwidth ?? 0) > 0) && spec.migration !== "none",
     restartsElsewhere: place.storage !== "local",

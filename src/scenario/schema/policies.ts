@@ -189,6 +189,7 @@ export const POLICY_SETTINGS: PolicySettings = {
     countsDemand: does("free capacity counts the CPU that instances demand, instead of their vCPUs"),
     needsHostThreads: does("a host must have at least as many CPU threads as an instance has vCPUs"),
     needsHostMemory: does("a host must have at least the memory of an instance, despite overcommitment"),
+    claimsLocalDisk: does("the local disks of the instances on a host must fit into its disk"),
     maxPerHost: policy(count(), 1_000_000, "maximum number of instances on one host"),
     overhead: policy(size, "0B", "memory overhead per instance"),
     overheadPerCpu: policy(size, "0B", "additional memory overhead per vCPU"),

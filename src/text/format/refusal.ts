@@ -26,6 +26,7 @@ const SUFFIXES: Readonly<Record<AnyRefusal, readonly [singular: string, plural: 
   "too few threads": ["has", "have", "fewer CPU threads than the VM has vCPUs"],
   "too little memory": ["has", "have", "less memory than the VM"],
   "instance limit": ["is", "are", "at the limit on instances"],
+  "disk full": ["lacks", "lack", "free space on local disks"],
   "memory full": ["lacks", "lack", "free memory"],
   "CPU full": ["lacks", "lack", "free CPU"],
   "NUMA nodes full": ["lacks", "lack", "room in a NUMA node"],

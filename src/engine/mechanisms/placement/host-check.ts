@@ -7,6 +7,7 @@ import { sizeRefusal } from "../../../model/host-size.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import type { PlacementRefusal } from "../../../model/placement-refusals.ts";
 import type { Rule } from "../../../model/rules.ts";
+import { sumBy } from "../../../statistics/sum.ts";
 import { fitsInto } from "../../state/capacity-index.ts";
 import type { RuleFilter } from "../../state/free-capacity.ts";
 import { RUNNING } from "../../state/phases.ts";
@@ -64,10 +65,20 @@ export class HostCheck {
 
   private capacityRefusal(group: InstanceGroup, host: number): PlacementRefusal | undefined {
     const { model, state } = this.context;
-    const { cores, memory } = model.hosts[host];
+    const { cores, memory, disk } = model.hosts[host];
     if (state.isFull(host)) return "instance limit";
+    const { localDisk } = group;
+    if (localDisk !== undefined && disk !== undefined && !fitsInto(disk - this.claimedDisk(host), localDisk))
+      return "disk full";
     if (!fitsInto(memory - state.reservedMemory[host], group.reservedMemory)) return "memory full";
     if (!fitsInto(cores - state.reservedCpu[host], group.reservedCpu)) return "CPU full";
     return state.numa === undefined || state.numa.fits(group, host) ? undefined : "NUMA nodes full";
+  }
+
+  /** Returns the bytes of the local disks on `host`, including those that are being copied to it. */
+  private claimedDisk(host: number): number {
+    const { state } = this.context;
+    const instances = [...state.instancesOn(host), ...state.arriving.toArray(host)];
+    return sumBy(instances, (instance) => state.groupOf(instance).localDisk);
   }
 }

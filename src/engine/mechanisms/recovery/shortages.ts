@@ -75,8 +75,8 @@ export class RestartShortages {
     this.context = context;
     const { model, engine, state } = context;
     const { start, items } = state.rules.ofInstance;
-    const ofGroup = model.groups.map(({ cpuClass, numaBound, hugePages, minimumHost }, group) =>
-      JSON.stringify([state.totals.claimOf[group], cpuClass, numaBound, hugePages, minimumHost]),
+    const ofGroup = model.groups.map(({ cpuClass, numaBound, hugePages, minimumHost, localDisk }, group) =>
+      JSON.stringify([state.totals.claimOf[group], cpuClass, numaBound, hugePages, minimumHost, localDisk]),
     );
     this.kindOf = denseIds(
       model.instances.map(
