@@ -66,11 +66,11 @@ export class FaultInjector {
   }
 
   /**
-   * Starts draining `host` for maintenance, unless it is down or disconnected. Its cluster must have
+   * Requests the maintenance of `host`, unless it is down or disconnected. Its cluster must have
    * instances.
    */
   maintain(host: number): void {
-    this.simulation.intervene(({ maintenance }) => maintenance.maintain(host));
+    this.simulation.intervene(({ maintenanceRequests }) => maintenanceRequests.request(host));
   }
 
   /**

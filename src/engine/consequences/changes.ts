@@ -21,6 +21,7 @@ export function changeConsequences({ model }: Context, mechanisms: Mechanisms): 
     maintenanceEnded(host) {
       overload.hostChanged(host);
       hostStages.wake(model.hosts[host].cluster);
+      mechanisms.maintenanceRequests.wake(model.hosts[host].cluster);
     },
 
     rolloutEnded(change) {

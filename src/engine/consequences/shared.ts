@@ -11,7 +11,7 @@ type SharedReactions = Record<"clusterChanged" | "wakeMaintenance", (index: numb
  */
 export function sharedReactions({ model }: Context, mechanisms: Mechanisms): SharedReactions {
   const { lockTakeover, rebalancing, hostStages, maintenance, proactive, returnHome } = mechanisms;
-  const { overload } = mechanisms;
+  const { overload, maintenanceRequests } = mechanisms;
 
   /** Notifies the mechanisms that depend on the health or capacity of the cluster that contains `host`. */
   function clusterChanged(host: number): void {
@@ -26,6 +26,7 @@ export function sharedReactions({ model }: Context, mechanisms: Mechanisms): Sha
 
   function wakeMaintenance(cluster: number): void {
     hostStages.wake(cluster);
+    maintenanceRequests.wake(cluster);
     maintenance.capacityOrHealthChanged(cluster);
   }
 

@@ -4,6 +4,7 @@ import { hasSiteLinksOrVoters } from "../../model/sites.ts";
 import { BadChanges } from "./changes/bad-changes.ts";
 import { HostStages } from "./changes/host-stages.ts";
 import { Maintenance } from "./changes/maintenance.ts";
+import { MaintenanceRequests } from "./changes/maintenance-requests.ts";
 import { OperatorErrors } from "./changes/operator-errors.ts";
 import { RollingStages } from "./changes/rolling-stages.ts";
 import { Rollouts } from "./changes/rollouts.ts";
@@ -114,6 +115,7 @@ export function createMechanisms(context: Context) {
     volumes: volumes.drainGate,
     drains,
   });
+  const maintenanceRequests = new MaintenanceRequests(context, maintenance, admission);
   const hostStages = new HostStages(context, { maintenance, admission, volumes: volumes.drainGate });
   const hiddenFaults = new HiddenFaults(context, failures.repairs, isUp, (cluster) =>
     hostStages.isAtWorkIn(cluster),
@@ -124,7 +126,7 @@ export function createMechanisms(context: Context) {
   const operatorErrors = new OperatorErrors(context, failures, isUp);
   const destruction = new Destruction(context, dependencies);
   const impairments = new Impairments(context, failures, dependencies);
-  const script = new Script(context, failures, impairments, maintenance, kubernetes?.kubectl);
+  const script = new Script(context, failures, impairments, maintenanceRequests, kubernetes?.kubectl);
   const traces = new Traces(context, failures);
   const proactive = new ProactiveHa(context, migrations, placement);
   const returnHome = new ReturnHome(context, migrations, placement);
@@ -193,6 +195,7 @@ export function createMechanisms(context: Context) {
     badChanges,
     operatorErrors,
     maintenance,
+    maintenanceRequests,
     script,
     traces,
     proactive,

@@ -188,6 +188,8 @@ export class Events extends SiteEvents {
   hostSkipped(_host: number): void {}
   /** The drain of a host has met its first obstacle. `blocker` is the component responsible, or `NONE`. */
   drainBlocked(_host: number, _obstacle: Obstacle, _blocker: number): void {}
+  /** A request for the maintenance of a host no longer waits for admission control. */
+  maintenanceWaitEnded(_host: number): void {}
   /** A drain is out of retries. Its instances are powered off if `isForced`, or else the host is skipped. */
   drainGivenUp(_host: number, _obstacle: Obstacle, _blocker: number, _isForced: boolean): void {}
   /**

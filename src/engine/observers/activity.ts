@@ -136,6 +136,7 @@ export class Activity extends Listener {
 
   override readonly hostTakenOut = (host: number) => this.blockedTime.stop(host);
   override readonly maintenanceEnded = (host: number) => this.blockedTime.stop(host);
+  override readonly maintenanceWaitEnded = (host: number) => this.blockedTime.stop(host);
   override readonly drainEnded = (node: number) => this.blockedTime.stop(node);
   override readonly rolloutWaiting = (change: number) => this.waitingTime.start(change);
   override readonly rolloutWaitEnded = (change: number) => this.waitingTime.stop(change);

@@ -186,6 +186,7 @@ export const EVENT_TABLE = {
   "host disabled": hosts("{is|are} disabled until responders enable {it|them}", { on: "hostDisabled" }),
   "host enabled": hosts("{is|are} enabled by responders", { ...GOOD, on: "hostEnabled" }),
   "drain blocked": hosts("cannot be drained", WARNING),
+  "drain admitted": hosts("no longer {waits|wait} for admission control", { on: "maintenanceWaitEnded" }),
   "target lacking": instances("{has|have} no host to migrate to", WARNING),
   "drain retried": hosts("{retries its drain|retry their drains}", { ...QUIET, gap: Infinity }),
   "drain forced": hosts("{is|are} drained by force", WARNING),

@@ -5,7 +5,7 @@
  */
 
 import { STARTING } from "../../state/phases.ts";
-import type { Maintenance } from "../changes/maintenance.ts";
+import type { MaintenanceRequests } from "../changes/maintenance-requests.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Kubectl } from "../kubernetes/kubectl.ts";
 import type { Failures } from "./failures.ts";
@@ -16,7 +16,7 @@ export class Script implements Mechanism {
   private readonly context: Context;
   private readonly failures: Failures;
   private readonly impairments: Impairments;
-  private readonly maintenance: Maintenance;
+  private readonly maintenance: MaintenanceRequests;
   private readonly kubectl: Kubectl | undefined;
   private readonly timer: number;
 
@@ -24,7 +24,7 @@ export class Script implements Mechanism {
     context: Context,
     failures: Failures,
     impairments: Impairments,
-    maintenance: Maintenance,
+    maintenance: MaintenanceRequests,
     kubectl: Kubectl | undefined,
   ) {
     this.kubectl = kubectl;
@@ -49,7 +49,7 @@ export class Script implements Mechanism {
     const { cause, part, processes, instances, maintenance, work, action } = model.script[event];
     // Each host's maintenance opens its own incident, so a scripted maintenance event needs no incident for
     // itself.
-    for (const host of maintenance) this.maintenance.maintain(host, undefined, work);
+    for (const host of maintenance) this.maintenance.request(host, work);
     if (maintenance.length > 0) return;
     events.incidentOpened(cause, part.kind === "cluster" ? parts.firstCluster + part.index : parts.of(part));
     if (action !== undefined) this.kubectl?.run(event);

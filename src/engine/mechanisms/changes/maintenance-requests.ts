@@ -1,0 +1,78 @@
+/**
+ * Requests for the maintenance of single hosts, from a script or a user. Like the rollout of a change, a
+ * request waits without a time limit while admission control cannot spare its host.
+ */
+import { NONE } from "../../../kernel/none.ts";
+import { ShortLists } from "../../../kernel/short-lists.ts";
+import { engineCause } from "../../../model/parts.ts";
+import type { Context, Mechanism } from "../context.ts";
+import type { AdmissionControl } from "../placement/admission.ts";
+import type { Maintenance } from "./maintenance.ts";
+import { CAPACITY_NEEDED } from "./obstacles.ts";
+
+export class MaintenanceRequests implements Mechanism {
+  readonly hasUnfinishedWork = false;
+  private readonly context: Context;
+  private readonly maintenance: Maintenance;
+  private readonly admission: AdmissionControl;
+  private readonly retryTimer: number;
+  /** For each cluster, the hosts whose requests wait. */
+  private readonly waiting: ShortLists;
+  /** For each host with a waiting request, the requested duration of the work in seconds, or 0. */
+  private readonly work: Float64Array;
+  /** For each host, the incident of its waiting request plus one, or 0 if it has none. */
+  private readonly incident: Int32Array;
+
+  constructor(context: Context, maintenance: Maintenance, admission: AdmissionControl) {
+    this.context = context;
+    this.maintenance = maintenance;
+    this.admission = admission;
+    const { clusters, hosts } = context.model;
+    const { arrays, timers } = context.engine;
+    // Only admission control makes a request wait, so other models need no state for each host.
+    const count = clusters.some(({ admission: { policy } }) => policy !== "none") ? hosts.length : 0;
+    this.retryTimer = timers.block(clusters.length, (cluster) => this.retry(cluster));
+    this.waiting = new ShortLists(arrays, clusters.length, count);
+    this.work = arrays.float64(count);
+    this.incident = arrays.int32(count);
+  }
+
+  /** Requests the maintenance of `host`. A nonzero `work` overrides its duration, in seconds. */
+  request(host: number, work = 0): void {
+    const { model, engine, events } = this.context;
+    if (this.incident[host] > 0) return;
+    if (this.mayBegin(host)) {
+      this.maintenance.maintain(host, undefined, work);
+      return;
+    }
+    events.incidentOpened(engineCause(model, "maintenance"), host);
+    this.incident[host] = engine.queue.incident + 1;
+    this.work[host] = work;
+    this.waiting.add(model.hosts[host].cluster, host);
+    events.drainBlocked(host, CAPACITY_NEEDED, host);
+  }
+
+  /** Schedules a retry of the waiting requests of `cluster`, after its hosts or instances have changed. */
+  wake(cluster: number): void {
+    const { queue } = this.context.engine;
+    if (this.waiting.first(cluster) !== NONE && !queue.isPending(this.retryTimer + cluster))
+      queue.schedule(this.retryTimer + cluster, queue.now);
+  }
+
+  /** The cluster need not spare a host that is out of service, because `maintain` skips it. */
+  private mayBegin(host: number): boolean {
+    return !this.context.state.isOpen(host) || this.admission.admitsWithout(host);
+  }
+
+  private retry(cluster: number): void {
+    const { engine, events } = this.context;
+    for (const host of this.waiting.toArray(cluster).sort((a, b) => this.incident[a] - this.incident[b])) {
+      if (!this.mayBegin(host)) continue;
+      engine.queue.incident = this.incident[host] - 1;
+      this.incident[host] = 0;
+      this.waiting.remove(cluster, host);
+      events.maintenanceWaitEnded(host);
+      this.maintenance.maintain(host, undefined, this.work[host]);
+    }
+  }
+}
