@@ -3,7 +3,7 @@
  * Memory is in bytes.
  */
 
-import type { HostReserve, LimitScope } from "../analysis/whatif/site.ts";
+import type { HostReserve } from "../analysis/whatif/site.ts";
 import type { CheckName } from "../catalog/checks/index.ts";
 import type { HostRefusal } from "../catalog/checks/refusal.ts";
 import type { HostSize } from "../model/host-size.ts";
@@ -123,10 +123,10 @@ export interface HostLimit {
    */
   readonly unless?: string;
   /**
-   * Set if the limit applies only to some ways of moving a VM. The estate omits such limits too, because the
+   * Set if the limit applies only to live migrations. The estate omits such limits too, because the
    * allowed hosts in an estate also restrict restarts.
    */
-  readonly only?: LimitScope;
+  readonly only?: "migration";
 }
 
 /** The vCenter and the datacenter that a vSphere cluster belongs to. */
@@ -341,6 +341,10 @@ export interface InventoryRule {
   readonly priorities?: readonly number[];
   /** True if the VMs are to be in different zones, not only on different hosts. */
   readonly byZone?: boolean;
+  /** The topology domain of each node by name, if the domains are neither hosts nor zones. */
+  readonly domainOf?: ReadonlyMap<string, string>;
+  /** For KubeVirt, whether a required term also selects the pod of the VM that has it. */
+  readonly selectsOwnPod?: boolean;
   /**
    * The number of VMs that may share a host under a mandatory rule. The estate treats such a rule as soft.
    */

@@ -75,7 +75,7 @@ export interface LiveState {
   /** The nodes whose pods are never evicted by a taint. */
   readonly brokenNodes: ReadonlySet<number>;
   /** Returns whether a drain may live-migrate `instance` to a host that could restart it. */
-  readonly mayMigrate: (instance: number, source: number, target: number) => boolean;
+  readonly mayMigrate: (instance: number, target: number) => boolean;
   readonly quotas: readonly PodQuota[];
 }
 

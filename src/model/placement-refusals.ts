@@ -6,6 +6,7 @@ export const PLACEMENT_REFUSALS = [
   "host affinity",
   "anti-affinity rule",
   "spread rule",
+  "own pod",
   "incompatible",
   "CPU generation",
   "too few threads",

@@ -11,7 +11,7 @@ import type { LiveState, Model } from "../../model/model.ts";
 import type { Rule } from "../../model/rules.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { YEAR } from "../../text/units.ts";
-import { forbidsMigration, type LiveSite } from "./site.ts";
+import type { LiveSite } from "./site.ts";
 
 /** The scripted events that act on one host or node, as indexes into the model's script. */
 interface HostEvents {
@@ -80,14 +80,13 @@ export function probeModel(site: LiveSite, failingVms: ReadonlySet<number>): Pro
 }
 
 /**
- * Returns a test of whether a VM may migrate from one host to another, under the limits that apply only to
+ * Returns a test of whether a VM may migrate to a host, under the limits that apply only to
  * live migrations.
  */
 function migrationTestOf({ limits }: LiveSite): LiveState["mayMigrate"] {
   const uses = limits.flatMap((limit) => (limit.only ? limit.instances.map((vm) => ({ vm, limit })) : []));
   const usesOf = new Map(grouped(uses, ({ vm }) => vm));
-  return (vm, source, target) =>
-    !usesOf.get(vm)?.some(({ limit }) => forbidsMigration(limit, source, target));
+  return (vm, target) => !usesOf.get(vm)?.some(({ limit }) => limit.excluded.has(target));
 }
 
 /** Expresses each limit that also concerns restarts as a mandatory host affinity. */

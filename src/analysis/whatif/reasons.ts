@@ -11,7 +11,7 @@ import { NONE } from "../../kernel/none.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { refusalText } from "../../text/format/refusal.ts";
 import type { ProbeState } from "./probe-state.ts";
-import { type CheckedFact, forbidsMigration, POD_SLOT, type SiteQuota } from "./site.ts";
+import { type CheckedFact, POD_SLOT, type SiteQuota } from "./site.ts";
 
 /** Why no host can take a VM, with the checks that the candidate hosts fail. */
 export interface Explanation {
@@ -134,13 +134,15 @@ function wordedRefusal(
     case "anti-affinity rule":
     case "spread rule":
       return is(`excluded by the rule ${model.rules[rule].name}`, "rules");
+    case "own pod":
+      return is("in the domain where its anti-affinity also counts its own pod", "rules");
     case "host affinity":
     case "incompatible": {
       const limit = site.limits.find(
         (each) =>
           (reason === "incompatible") === (each.only !== undefined) &&
           each.instances.includes(vm) &&
-          forbidsMigration(each, state.hostOf[vm], host),
+          each.excluded.has(host),
       );
       if (limit !== undefined) return { ...limit.refusal, check: limit.check };
       const rules = site.instances[vm]?.rules;

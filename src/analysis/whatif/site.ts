@@ -147,18 +147,8 @@ export interface SiteLimit {
   readonly refusal: HostRefusal;
   readonly instances: readonly number[];
   readonly excluded: ReadonlySet<number>;
-  readonly only?: LimitScope;
-}
-
-/**
- * Narrows a limit to live migrations, so that a VM can still restart on the excluded hosts. An "inner
- * migration" is one between two of these hosts.
- */
-export type LimitScope = "migration" | "inner migration";
-
-/** Returns whether `limit` forbids a live migration from `source` to `target`. */
-export function forbidsMigration({ excluded, only }: SiteLimit, source: number, target: number): boolean {
-  return excluded.has(target) && (only !== "inner migration" || excluded.has(source));
+  /** Set if a VM can still restart on the excluded hosts. */
+  readonly only?: "migration";
 }
 
 /** VMs that the platform migrates together, under the rule `name`. */

@@ -278,6 +278,10 @@ export const kubevirt: Platform = {
     migration: {
       ...LIBVIRT_MIGRATION,
       enabled: sourced(true, "kubevirt user guide, live migration"),
+      countsOldPod: sourced(
+        true,
+        "kubevirt, pkg/virt-controller/watch/migration/migration.go createTargetPod: the new pod has the VM's labels and affinity",
+      ),
       streamBandwidth: sourced("unlimited", `${VIRT_CONFIG} BandwidthPerMigrationDefault 0`),
       downtimeTarget: sourced("300ms", "QEMU, qapi/migration.json: downtime-limit"),
       switchoverLimit: sourced(

@@ -1,11 +1,10 @@
 /** Converts the scheduling constraints of KubeVirt VMs to placement rules, and notes the unused ones. */
 
-import { stateRefusal } from "../../catalog/checks/refusal.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { Inventory, InventoryCluster, InventoryRule } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { KUBEVIRT_NOTES } from "../notes/kubevirt.ts";
-import { addFact, limitHosts } from "../restrictions.ts";
+import { addFact } from "../restrictions.ts";
 import type { ListedNode } from "./kubernetes-nodes.ts";
 import {
   exactLabelRequirements,
@@ -152,7 +151,6 @@ function apartRules(source: RuleSource): InventoryRule[] {
         );
     const all = [...new Set([...owners, ...targets])];
     const mutual = [...owners].filter((owner) => targets.has(owner));
-    if (must) keepOutOfOwnDomain(source, mutual, term.topologyKey);
     const isWhole =
       mutual.length === all.length ||
       (all.length <= PAIRWISE_MAX &&
@@ -160,45 +158,29 @@ function apartRules(source: RuleSource): InventoryRule[] {
     const members = isWhole ? all : mutual;
     if (!isWhole)
       leaveOut([...owners], "one-sided-anti-affinity", must || term.whenUnsatisfiable === "DoNotSchedule");
-    if (members.length < (isWhole ? 1 : 2)) continue;
+    const selectsOwnPod = must && mutual.length > 0;
+    if (members.length < (isWhole || selectsOwnPod ? 1 : 2)) continue;
     const level = levelOf(term.topologyKey, nodes);
     if (level === undefined) leaveOut(members, "other-topology-key");
     if (term.whenUnsatisfiable === "DoNotSchedule") leaveOut(members, "strict-topology-spread-limit");
-    const key = JSON.stringify([must, level === "zone", members.map((member) => indices.get(member)).sort()]);
-    if (!rules.has(key))
+    const domains = level ?? (must ? term.topologyKey : "host");
+    const key = JSON.stringify([must, domains, members.map((member) => indices.get(member)).sort()]);
+    if (!rules.has(key) || (selectsOwnPod && !rules.get(key)?.selectsOwnPod))
       rules.set(key, {
         name,
         kind: "apart",
         must,
         vms: members.map(({ vm }) => vm),
         byZone: level === "zone",
+        selectsOwnPod,
+        ...(must && level === undefined && { domainOf: labelValues(nodes, term.topologyKey) }),
       });
   }
   return [...rules.values()];
 }
 
-/**
- * Keeps each of `members` from live-migrating within its own topology domain, such as its zone. A migrating
- * VM has two pods, so if its required anti-affinity selects its own labels, the old pod excludes the new one
- * from that whole domain.
- */
-function keepOutOfOwnDomain(
-  { nodes, cluster }: RuleSource,
-  members: readonly RunningGuest[],
-  key: string,
-): void {
-  for (const [value, same] of grouped(nodes, ({ labels }) => labels[key])) {
-    if (value === undefined || same.length < 2) continue;
-    for (const { vm } of members)
-      limitHosts(cluster, vm, {
-        check: "rules",
-        refusal: stateRefusal(`in ${value}, where its anti-affinity also counts its own pod`),
-        key,
-        only: "inner migration",
-        sparesRunningVms: true,
-        accepts: (host) => !same.some(({ name }) => name === host.name),
-      });
-  }
+function labelValues(nodes: readonly ListedNode[], key: string): Map<string, string> {
+  return new Map(nodes.flatMap(({ name, labels }) => (key in labels ? [[name, labels[key]]] : [])));
 }
 
 /**

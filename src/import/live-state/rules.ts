@@ -19,7 +19,7 @@ export function addRules(draft: SiteDraft, cluster: ClusterDraft): void {
     const instances = rule.vms.flatMap((vm) => cluster.instances.get(vm) ?? []);
     draft.addScope("rule", rule.name, { instances });
     if (rule.kind === "on") describeHostRule(draft, cluster, rule, instances);
-    if (instances.length < 2) continue;
+    if (instances.length < (rule.selectsOwnPod ? 1 : 2)) continue;
     const isAssumed = platform === "vsphere" && !rule.must;
     if (rule.kind === "apart") addAntiAffinity(draft, cluster, rule, instances, isAssumed);
     // OpenStack and KubeVirt migrate VMs one at a time instead of as a bundle, so their readers handle VM-VM
@@ -57,13 +57,16 @@ function describeHostRule(
 
 function addAntiAffinity(
   { model, assumptions }: SiteDraft,
-  { hosts }: ClusterDraft,
-  { name, must, byZone, mostPerHost }: InventoryRule,
+  { hosts, index: cluster }: ClusterDraft,
+  { name, must, byZone, domainOf, selectsOwnPod, mostPerHost }: InventoryRule,
   instances: readonly number[],
   isAssumed: boolean,
 ): void {
   const placeOf = new Map(
-    [...hosts].map(([host, index]) => [index, (byZone && host.place.zone) || host.name]),
+    [...hosts].map(([host, index]) => [
+      index,
+      domainOf?.get(host.name) ?? ((byZone && host.place.zone) || host.name),
+    ]),
   );
   const places: (string | undefined)[] = [...new Set(placeOf.values())];
   const rule: Rule = {
@@ -75,6 +78,7 @@ function addAntiAffinity(
     places: places.length,
     allowed: new Uint8Array(0),
     mostPerPlace: mostPerHost,
+    countsOldPod: selectsOwnPod && model.clusters[cluster].migration.countsOldPod,
   };
   model.rules.push(rule);
   const lift = (site: LiveSite): LiveSite => {

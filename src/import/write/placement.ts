@@ -77,7 +77,7 @@ export function placementOf(
   const written = {
     ...(isOnePerZone
       ? { apart: "zone" }
-      : rule && vms.length > 1 && apartBy(context, rule, vms.length, places)),
+      : rule && (vms.length > 1 || rule.selectsOwnPod) && apartBy(context, rule, vms.length, places)),
     in: scalarOrList([...only, ...(input.keepsCurrentHosts ? currentHosts(context, vms, bound) : [])]),
   };
   return { allowed, zone: ownZone && domains.placeOf(ownZone[0], "zone"), written };
@@ -95,7 +95,10 @@ function apartBy(
 ): RawMap {
   const over = rule.byZone && places.zone > 1 ? "zone" : "host";
   addNote(context, "zone-rules-per-host", rule.byZone && over === "host" ? [rule] : []);
-  if (rule.must && count <= places[over]) return { apart: over };
+  // With `apart`, a KubeVirt VM would avoid its own pod, although its terms select only other VMs.
+  const isMutualOnly = rule.selectsOwnPod === false && over === "zone";
+  if (rule.must && count <= places[over])
+    return isMutualOnly ? { spread: { over, strict: true } } : { apart: over };
   addNote(context, "softened-rules", rule.must ? [rule] : [], { machines: rule.vms });
   return { spread: over };
 }

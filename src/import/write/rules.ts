@@ -26,7 +26,8 @@ export function constraintsOf(context: ClusterWriteContext): Map<Vm, VmConstrain
     (a, b) => Number(b.must) - Number(a.must) || b.vms.length - a.vms.length,
   );
   for (const rule of ranked) {
-    if (rule.vms.length < (rule.kind === "on" ? 1 : 2)) idle.push(rule);
+    const bindsOneVm = rule.kind === "on" || (rule.selectsOwnPod && rule.byZone);
+    if (rule.vms.length < (bindsOneVm ? 1 : 2)) idle.push(rule);
     else if (rule.kind === "together") together.push(rule);
     else if (rule.kind === "apart")
       for (const vm of rule.vms) constraints.set(vm, { apart: rule, ...constraints.get(vm) });

@@ -3,6 +3,8 @@ import type { Distribution } from "../../kernel/distributions.ts";
 
 export interface MigrationPolicy {
   readonly enabled: boolean;
+  /** Whether a migrating VM has two pods, of which the old one counts for required anti-affinity. */
+  readonly countsOldPod?: boolean;
   /** The maximum number of concurrent migrations to or from one host. */
   readonly perHost: number;
   /** The maximum number of concurrent migrations from one host. */

@@ -60,7 +60,8 @@ export function compileRules(
         [...path, "apart"],
         `anti-affinity requires a separate ${apart} for each of ${instances.length} instances, but the cluster has only ${places.places}; use "spread" for a soft rule`,
       );
-    add("apart", { kind: "separate", must: true, ...places });
+    const { countsOldPod } = compilation.scenario.clusters[scope.cluster].policies.migration;
+    add("apart", { kind: "separate", must: true, ...places, ...(countsOldPod && { countsOldPod }) });
   }
   if (spread !== undefined) {
     const places = placesOver(spread.over, [...path, "spread"]);

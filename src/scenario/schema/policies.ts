@@ -197,6 +197,7 @@ export const POLICY_SETTINGS: PolicySettings = {
   },
   migration: {
     enabled: does("live migration is enabled"),
+    countsOldPod: does("the old pod of a migrating VM counts for its required anti-affinity"),
     perHost: policy(count(), 1000, "maximum concurrent migrations to or from one host"),
     outboundPerHost: policy(count(), 1000, "maximum concurrent migrations from one host"),
     perNetwork: policy(count(), 1000, "maximum concurrent migrations on one host's network"),

@@ -21,6 +21,7 @@ const SUFFIXES: Readonly<Record<AnyRefusal, readonly [singular: string, plural: 
   "host affinity": ["is", "are", "excluded by host affinity"],
   "anti-affinity rule": ["is", "are", "excluded by anti-affinity"],
   "spread rule": ["is", "are", "excluded by a spread rule"],
+  "own pod": ["is", "are", "excluded by anti-affinity with the VM's own pod"],
   incompatible: ["is", "are", "incompatible"],
   "CPU generation": ["has", "have", "an older CPU generation"],
   "too few threads": ["has", "have", "fewer CPU threads than the VM has vCPUs"],

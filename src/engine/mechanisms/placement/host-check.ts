@@ -45,8 +45,8 @@ export class HostCheck {
     const rule = isEnforced === undefined ? NONE : this.violatedRule(instance, host, isEnforced);
     if (rule !== NONE) return REFUSAL_OF_RULE[model.rules[rule].kind];
     const isMigration = !isRestart && state.phase[instance] === RUNNING;
-    if (isMigration && model.liveState?.mayMigrate(instance, state.hostOf[instance], host) === false)
-      return "incompatible";
+    if (isMigration && this.isExcludedByOldPod(instance, host)) return "own pod";
+    if (isMigration && model.liveState?.mayMigrate(instance, host) === false) return "incompatible";
     const group = state.groupOf(instance);
     const { cpuClass, size } = model.hosts[host];
     if (cpuClass < group.cpuClass) return "CPU generation";
@@ -61,6 +61,18 @@ export class HostCheck {
       if (isEnforced(model.rules[items[i]]) && !state.rules.allows(i, host)) return items[i];
     }
     return NONE;
+  }
+
+  private isExcludedByOldPod(instance: number, host: number): boolean {
+    const { model, state } = this.context;
+    // The descheduler also asks for the hosts of a VM that it would restart, and whose pod would be gone.
+    if (state.groupOf(instance).eviction === "restart") return false;
+    const { start, items } = state.rules.ofInstance;
+    for (let i = start[instance]; i < start[instance + 1]; i++) {
+      const { countsOldPod, placeOfHost } = model.rules[items[i]];
+      if (countsOldPod && placeOfHost[host] !== NONE && placeOfHost[host] === state.rules.at[i]) return true;
+    }
+    return false;
   }
 
   private capacityRefusal(group: InstanceGroup, host: number): PlacementRefusal | undefined {
