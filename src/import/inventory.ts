@@ -315,7 +315,14 @@ export interface Vm {
 }
 
 /** The scenario keys that the import can set for a single VM. */
-export const VM_SETTINGS = ["priority", "storage", "recovery", "eviction", "migration"] as const;
+export const VM_SETTINGS = [
+  "priority",
+  "storage",
+  "recovery",
+  "eviction",
+  "migration",
+  "runStrategy",
+] as const;
 
 /** The reasons why a VM is excluded, phrased to follow a count as in "1 template", with their plurals. */
 export const EXCLUSION_PLURALS = {

@@ -68,6 +68,8 @@ export interface InstanceGroup {
    * group.
    */
   readonly recovery?: GroupRecovery;
+  /** True if responders must start the instance after an eviction or a shutdown of its host. */
+  readonly staysOffAfterShutdown?: true;
   /** The time from power-on until the instance is serving, in seconds. */
   readonly start: Distribution;
   /**

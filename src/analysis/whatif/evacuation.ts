@@ -13,11 +13,12 @@ import type { ProbeState } from "./probe-state.ts";
 
 const NAMES_MAX = 3;
 
-/** Powers off the VMs on `host` that a drain does not move. */
+/** Powers off the VMs on `host` that the platform's maintenance mode stops, instead of evicting them. */
 export function stopUnmovedVms({ site, simulation }: ProbeState, host: number): void {
   for (const vm of simulation.context.state.instancesOn(host)) {
     const { stops, isAgent } = site.instances[vm] ?? {};
-    if (stops || isAgent) simulation.mechanisms.instances.powerOff(vm);
+    // The engine applies run strategies.
+    if ((stops && stops.check !== "automation") || isAgent) simulation.mechanisms.instances.powerOff(vm);
   }
 }
 

@@ -209,7 +209,7 @@ function harmsToVm(probe: ProbeState, vm: number, wasDrained: boolean): WhatIfFi
   const { erases, stops, notRestarted } = exported;
   const loss =
     erases && recorder.lost.has(vm) ? [finding("erased", name, erases.messageSuffix, [erases.check])] : [];
-  // The engine starts every VM on a host that returns, including those that the platform leaves off.
+  // A VM that the platform leaves off stays down, even if the simulated responders start it.
   const isLeftOff = recorder.lost.has(vm) && (wasDrained ? stops : notRestarted) !== undefined;
   if (isLeftOff || recorder.downSince.has(part))
     return [lastingOutage(probe, vm, exported, wasDrained), ...loss];

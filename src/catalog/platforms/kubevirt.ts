@@ -13,6 +13,7 @@ import { ROOK } from "./ceph.ts";
 import { DISK_TIMEOUT } from "./disk-timeout.ts";
 import { LONGHORN } from "./longhorn.ts";
 import {
+  type Choice,
   type Choices,
   type Management,
   type Option,
@@ -206,6 +207,15 @@ export const MANUAL_RECOVERY = {
   does: "Responders are paged and mark a failed node as out of service, so that its VMs restart on other nodes.",
 };
 
+const RUN_STRATEGIES = "kubevirt, pkg/virt-controller/watch/vm/vm.go syncRunStrategy";
+
+/** The recovery of a VM whose run strategy is Manual or Once. */
+const MANUAL_RUN_STRATEGY: Choice = {
+  does: "Responders start the VM after every stop, as with the run strategies Manual and Once.",
+  recovery: { ...RECOVERY_BY_RESPONDERS.recovery, restartsShutDown: sourced(false, RUN_STRATEGIES) },
+  settings: noRecovery(RUN_STRATEGIES).settings,
+};
+
 /** The time after which operators stop a descheduler that keeps evicting the same instances. */
 export const EVICTION_LOOP_LIMIT = assumed(
   "1d",
@@ -313,6 +323,7 @@ export const kubevirt: Platform = {
     none: NO_RESTART,
     ...FENCING,
   },
+  manualGroupRecovery: MANUAL_RUN_STRATEGY,
   rebalancing: {
     none: { does: "Instances are not rebalanced automatically; the descheduler is an add-on." },
     descheduler: {

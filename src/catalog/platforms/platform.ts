@@ -171,6 +171,8 @@ export interface Platform {
    */
   readonly onSlowNetwork?: Policies;
   readonly recovery: Choices;
+  /** The method `people` of a single instance group, if it differs from that of a whole cluster. */
+  readonly manualGroupRecovery?: Choice;
   readonly rebalancing: Choices;
   readonly storage: Readonly<Record<string, PlatformDatastore>>;
   /** The platform-wide options that administrators tune, under the names that the product uses. */

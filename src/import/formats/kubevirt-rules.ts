@@ -64,7 +64,7 @@ const UNUSED_SETTINGS: readonly (readonly [code: KubevirtNoteCode, applies: (gue
   ["priority-class", ({ spec }) => spec.priorityClassName],
   ["custom-scheduler", ({ spec }) => spec.schedulerName && spec.schedulerName !== "default-scheduler"],
   ["external-eviction-strategy", ({ spec }) => spec.evictionStrategy === "External"],
-  ["no-automatic-restart", ({ isUnmanaged }) => isUnmanaged],
+  ["no-automatic-restart", ({ isUnmanaged, runStrategy }) => !isUnmanaged && runStrategy === undefined],
 ];
 
 /**

@@ -138,7 +138,8 @@ const EVICTIONS = new Map([
  * Converts a KubeVirt VM to an inventory VM. A running VirtualMachineInstance already has the sizes of its
  * instance type filled in. A VM that specifies no CPUs gets one.
  */
-function vmOf({ metadata, spec, status, runs, uids, type }: Guest, cluster: InventoryCluster): Vm {
+function vmOf(guest: Guest, cluster: InventoryCluster): Vm {
+  const { metadata, spec, status, runs, uids, type } = guest;
   const { cpu, memory, resources: { requests, limits } = {}, firmware } = spec.domain;
   const topology = [cpu?.sockets, cpu?.cores, cpu?.threads].filter(
     (factor) => factor !== undefined && factor > 0,
@@ -167,6 +168,14 @@ function vmOf({ metadata, spec, status, runs, uids, type }: Guest, cluster: Inve
     settings: {
       eviction: EVICTIONS.get(spec.evictionStrategy ?? ""),
       migration: migratable === "False" ? "none" : undefined,
+      runStrategy: runStrategyOf(guest),
     },
   };
+}
+
+/** Returns the run strategy for the estate, or undefined for the default, Always. */
+function runStrategyOf({ isUnmanaged, runStrategy }: Guest): string | undefined {
+  // An instance without a VirtualMachine runs once.
+  if (isUnmanaged) return runStrategy ?? "Once";
+  return runStrategy === "RerunOnFailure" ? runStrategy : undefined;
 }

@@ -46,7 +46,6 @@ function addVm(draft: SiteDraft, { source, hosts }: ClusterDraft, vm: Vm, instan
     ...groups[group],
     migratable: immovable === undefined,
     eviction: blocks ? "migrate" : restarts ? "restart" : groups[group].eviction,
-    restartsElsewhere: groups[group].restartsElsewhere && notRestarted === undefined,
   };
   const isMigrated = !stops && !vm.isAgent;
   draft.instances[instance] = {

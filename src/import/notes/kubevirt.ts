@@ -137,8 +137,8 @@ export const KUBEVIRT_NOTES = {
     objects: "VM",
     affects: ["estimate"],
     isListedLate: true,
-    text: (subject) => `The lack of automatic restart of ${subject}.`,
-    remedy: 'Set "recovery" for VMs that run once, manually or without a VirtualMachine.',
+    text: (subject) => `The run strategies of ${subject}, which the exports lack. Always is assumed.`,
+    remedy: 'Export the VirtualMachines too ("kubectl get vm,vmi -A -o json"), or set "runStrategy".',
   },
   "mixed-architectures": {
     gapName: "cpu-architecture-nodes-different",

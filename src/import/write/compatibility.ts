@@ -12,6 +12,12 @@ import type { ClassifiedVm } from "./classified-vm.ts";
 import type { ClusterWriteContext } from "./context.ts";
 import type { Zones } from "./placement.ts";
 
+const RUN_STRATEGY_LABELS: Readonly<Record<string, string>> = {
+  RerunOnFailure: "rerun",
+  Manual: "manual",
+  Once: "once",
+};
+
 function isInEstate({ unless, only }: HostLimit): boolean {
   return unless === undefined && only === undefined;
 }
@@ -74,7 +80,8 @@ export function noteCpuRestrictedVms(context: ClusterWriteContext, members: read
  */
 export function restrictedGroupLabelOf({ vm, compatible, settings }: ClassifiedVm): string | undefined {
   if (compatible !== undefined) return "limited";
-  return settings.migration === vm.settings.migration ? undefined : "fixed";
+  if (settings.migration !== vm.settings.migration) return "fixed";
+  return settings.runStrategy && RUN_STRATEGY_LABELS[settings.runStrategy];
 }
 
 /** Names the checks that confine a VM or keep it from migrating, for the comment on its group. */
@@ -83,7 +90,7 @@ export function whyRestricted({ cluster }: ClusterWriteContext, member: Classifi
   const { limits = [], facts = [] } = member.vm;
   const reasons = [...limits.filter(isInEstate), ...facts.filter(({ effect }) => effect === "immovable")];
   const topics = new Set(reasons.map(({ check }) => CHECK_TABLES[cluster.platform].checks[check].topic));
-  return `restricted by ${joined([...topics])}`;
+  return topics.size === 0 ? undefined : `restricted by ${joined([...topics])}`;
 }
 
 /**

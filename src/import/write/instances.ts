@@ -136,7 +136,8 @@ function keyOf(
   const sizeKey = isBySize(kind) && [
     sizeClass,
     zones.has(vm.zone) && vm.zone,
-    VM_SETTINGS.map((key) => settings[key]),
+    // Without a run strategy, the key has no entry for it, which keeps the order of the groups.
+    VM_SETTINGS.flatMap((key) => (key === "runStrategy" ? (settings[key] ?? []) : [settings[key]])),
     ...(zones.has(vm.zone) && vm.isPinnedToZone === false ? ["unpinned"] : []),
   ];
   const rule = apart && [apart.name, cluster.rules.indexOf(apart)];

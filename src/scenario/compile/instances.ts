@@ -3,13 +3,12 @@
  * the hosts.
  */
 import { fitsEmptyHost } from "../../engine/state/numa.ts";
-import { type Distribution, isNever } from "../../kernel/distributions.ts";
+import { isNever } from "../../kernel/distributions.ts";
 import { minimumHostOf } from "../../model/host-size.ts";
 import type { Host } from "../../model/hosts.ts";
-import type { GroupRecovery, InstanceGroup } from "../../model/instances.ts";
+import type { InstanceGroup } from "../../model/instances.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { KeyPath } from "../paths.ts";
-import type { SelectedChoice } from "../schema/choices.ts";
 import { mergedRecoveryPolicy } from "../schema/cluster-policies.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
 import { type InstanceGroupSpec, PRIORITIES } from "../schema/instances.ts";
@@ -21,6 +20,7 @@ import { withEnclosing } from "./domains/domain-graph.ts";
 import { addProcesses } from "./failures/processes.ts";
 import { type ExpandedGroup, groupsOf } from "./groups.ts";
 import { memoryOverheadOf } from "./overhead.ts";
+import { isStartedByHand, restartSettingsOf } from "./restart-settings.ts";
 import { isStorageArray, reportUnknownStorage, storesOf } from "./stores.ts";
 
 /** The CPU shares per vCPU for each named level. */
@@ -123,7 +123,7 @@ function addFailures(
   const { resetsAfter, operator } = cluster.policies.recovery;
   const failureSettings = {
     failures: Object.fromEntries(modes),
-    ...(spec.recovery === undefined && { resetsAfter }),
+    ...(spec.recovery === undefined && !isStartedByHand(spec) && { resetsAfter }),
   };
   for (const member of members) addProcesses(compilation, "instance", member, key, failureSettings, path);
   const [crash] = modes.find(([, { repair }]) => repair === undefined) ?? [];
@@ -159,7 +159,7 @@ function makeGroup(
     shares: (typeof level === "number" ? level : SHARES[level]) * cpu,
     pool: spec.pool === undefined ? -1 : Object.keys(pools).indexOf(spec.pool),
     priority: PRIORITIES.indexOf(spec.priority),
-    ...(spec.recovery && { recovery: recoveryOf(cluster, spec.recovery) }),
+    ...restartSettingsOf(cluster, spec),
     start,
     startFailures: Object.values(spec.failures).flatMap(({ atStart, repair }) =>
       atStart && repair
@@ -197,19 +197,6 @@ function timeoutOf(
   if (diskTimeout !== undefined) return { diskTimeout };
   if (storage === undefined || cluster.diskTimeout !== undefined) return {};
   return { diskTimeout: mergedRecoveryPolicy(cluster.on.policies, storage.store?.policies).diskTimeout };
-}
-
-/**
- * Returns the recovery settings of an instance group that has its own scenario key `recovery`, merged over
- * the platform's policies.
- */
-function recoveryOf({ on }: ClusterSpec, { policies, values }: SelectedChoice): GroupRecovery {
-  const { by, restartOnReturn } = mergedRecoveryPolicy(on.policies, policies({}));
-  return {
-    by,
-    restartOnReturn,
-    ...(values.takes !== undefined && { operator: values.takes as Distribution }),
-  };
 }
 
 /**

@@ -108,7 +108,7 @@ const workingSet: Type<{ readonly isShare: boolean; readonly value: number }> = 
   read: (node) => ({ isShare: isShare(node.value), value: shareOrSize.read(node) }),
 };
 
-const settingsOn = ({ storage, recovery }: Platform) =>
+const settingsOn = (platform: Platform) =>
   map({
     count: setting(
       count(),
@@ -158,10 +158,14 @@ const settingsOn = ({ storage, recovery }: Platform) =>
         "guests fill their memory with caches; QEMU skips untouched pages, and vMotion is assumed to",
       ),
     ),
-    storage: optional(storageOn(storage), "overrides the cluster's `storage`"),
+    storage: optional(storageOn(platform.storage), "overrides the cluster's `storage`"),
     recovery: optional(
-      choiceOf(manualChoices(recovery)),
+      choiceOf(manualChoices(platform)),
       "excludes the group from platform HA: `none` waits for the host, `people` restarts manually",
+    ),
+    runStrategy: optional(
+      word("Always", "RerunOnFailure", "Manual", "Once"),
+      "KubeVirt's run strategy: with `runStrategy: RerunOnFailure`, responders must start a VM that a drain has shut down; with `Manual` or `Once`, after a failure too",
     ),
     diskTimeout: optional(time, "overrides the cluster's `diskTimeout`"),
     eviction: optional(word(...EVICTIONS), "overrides the cluster's `eviction`"),
@@ -193,8 +197,8 @@ export type InstanceGroupSpec = ValueOf<ReturnType<typeof settingsOn>>;
  * other options are high-availability products. Those fence a whole host, which affects every group on it, so
  * only the cluster can select one.
  */
-function manualChoices({ none, people }: Choices): Choices {
-  return { none, ...(people && { people }) };
+function manualChoices({ recovery: { none, people }, manualGroupRecovery = people }: Platform): Choices {
+  return { none, ...(people && { people: manualGroupRecovery }) };
 }
 
 /** The assumed size, in bytes, of a volume whose size is not given. */

@@ -184,8 +184,9 @@ export class InstanceStarts {
    */
   isLeftOff(instance: number): boolean {
     const { model, state } = this.context;
-    const { restartsShutDown } = model.clusters[state.clusterOf(instance)].recovery;
-    return this.wasShutDown[instance] === 1 && !restartsShutDown;
+    const { cluster, staysOffAfterShutdown = false } = state.groupOf(instance);
+    const { restartsShutDown } = model.clusters[cluster].recovery;
+    return this.wasShutDown[instance] === 1 && (staysOffAfterShutdown || !restartsShutDown);
   }
 
   /** Records that `instance` is powered off, which clears a hung guest or a stuck start. */
@@ -307,18 +308,17 @@ export class InstanceStarts {
 
   /**
    * Requests the restart of `instance` once its graceful shutdown, which takes `shutDown` seconds, is
-   * complete.
+   * complete. If its run strategy leaves it off, notifies responders instead.
    */
   requestAfter(instance: number, shutDown: number): void {
+    const { engine, state } = this.context;
+    const { restartsElsewhere, staysOffAfterShutdown } = state.groupOf(instance);
     this.journal.changing(instance);
     this.wasShutDown[instance] = 1;
-    if (shutDown === 0) {
-      this.request(instance);
-      return;
-    }
-    const { engine, state } = this.context;
-    if (state.groupOf(instance).restartsElsewhere) state.detach(instance);
-    engine.queue.schedule(this.retryTimer + instance, engine.queue.now + shutDown);
+    if (restartsElsewhere) state.detach(instance);
+    if (staysOffAfterShutdown) this.notifyResponders(instance, engine.queue.now);
+    else if (shutDown === 0) this.request(instance);
+    else engine.queue.schedule(this.retryTimer + instance, engine.queue.now + shutDown);
   }
 
   /**

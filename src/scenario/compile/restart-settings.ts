@@ -1,0 +1,38 @@
+/**
+ * Compiles the keys `recovery` and `runStrategy` of an instance group, which say who starts its instances.
+ */
+import type { Distribution } from "../../kernel/distributions.ts";
+import type { GroupRecovery, InstanceGroup } from "../../model/instances.ts";
+import type { SelectedChoice } from "../schema/choices.ts";
+import { mergedRecoveryPolicy } from "../schema/cluster-policies.ts";
+import type { ClusterSpec } from "../schema/clusters.ts";
+import type { InstanceGroupSpec } from "../schema/instances.ts";
+
+/** Returns whether the group's run strategy never starts a VM. */
+export function isStartedByHand({ runStrategy }: InstanceGroupSpec): boolean {
+  return runStrategy === "Manual" || runStrategy === "Once";
+}
+
+export function restartSettingsOf(
+  cluster: ClusterSpec,
+  spec: InstanceGroupSpec,
+): Pick<InstanceGroup, "recovery" | "staysOffAfterShutdown"> {
+  const own = spec.recovery && recoveryOf(cluster, spec.recovery);
+  const by = own?.by ?? (cluster.policies.recovery.by === "nobody" ? "nobody" : "operator");
+  const recovery = isStartedByHand(spec) ? { ...own, by, restartOnReturn: false } : own;
+  const staysOff =
+    spec.runStrategy === undefined
+      ? spec.recovery !== undefined && !mergedRecoveryPolicy(spec.recovery.policies({})).restartsShutDown
+      : spec.runStrategy !== "Always";
+  return { ...(recovery && { recovery }), ...(staysOff && { staysOffAfterShutdown: true }) };
+}
+
+/** Merges a group's own `recovery` over the platform's policies. */
+function recoveryOf({ on }: ClusterSpec, { policies, values }: SelectedChoice): GroupRecovery {
+  const { by, restartOnReturn } = mergedRecoveryPolicy(on.policies, policies({}));
+  return {
+    by,
+    restartOnReturn,
+    ...(values.takes !== undefined && { operator: values.takes as Distribution }),
+  };
+}
