@@ -209,10 +209,12 @@ export interface InventoryHost {
   usedMemory?: number;
   /** What a KubeVirt node offers to pods and VMs. */
   readonly allocatable?: Amounts;
-  /**
-   * The resources that stopped servers or pods claim on the host, in addition to those of its running VMs.
-   */
-  held?: Amounts;
+  /** The sizes of the stopped servers that keep their claims on the host. */
+  stopped?: readonly Amounts[];
+  /** What is in use on an OpenStack host beyond its listed servers and the platform's default reserve. */
+  unlisted?: Amounts;
+  /** What the pods of a KubeVirt node request, other than those of VMs. */
+  podRequests?: Amounts;
   /** True if the host runs the control plane of the virtualization platform. */
   readonly isController?: boolean;
   /** True if the import added this host although no export lists it. */

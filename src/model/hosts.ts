@@ -1,7 +1,16 @@
 /** Hosts: their capacity and the failure domains that they depend on. */
 import type { Distribution } from "../kernel/distributions.ts";
+import { sumBy } from "../statistics/sum.ts";
 import type { Requirement } from "./domains.ts";
 import type { HostSize } from "./host-size.ts";
+
+/** A powered-off VM: its vCPUs and bytes of memory, and the cores and bytes that placement counts for it. */
+export interface StoppedVm {
+  readonly cpu: number;
+  readonly memory: number;
+  readonly reservedCpu: number;
+  readonly reservedMemory: number;
+}
 
 export interface Host {
   readonly name: string;
@@ -15,6 +24,8 @@ export interface Host {
   readonly reserved?: { readonly cores: number; readonly memory: number };
   /** The raw disk capacity for a replicated datastore or local disks, in bytes, if the scenario states it. */
   readonly disk?: number;
+  /** The VMs that are powered off, but keep their claims on the host. */
+  readonly stopped?: readonly StoppedVm[];
   /** The number of NUMA nodes, among which the host's cores and memory are divided equally. */
   readonly numaNodes: number;
   /**
@@ -42,4 +53,18 @@ export interface Host {
   readonly requirements: readonly Requirement[];
   /** The counted resources that a Kubernetes node offers, such as GPUs, by name. */
   readonly resources?: ReadonlyMap<string, number>;
+}
+
+/** Returns the cores and bytes that the stopped VMs of a host hold, which are at most the whole host. */
+export function heldByStoppedVms({ stopped = [], cores, memory }: Host): { cpu: number; memory: number } {
+  return {
+    cpu: Math.min(
+      cores,
+      sumBy(stopped, ({ reservedCpu }) => reservedCpu),
+    ),
+    memory: Math.min(
+      memory,
+      sumBy(stopped, ({ reservedMemory }) => reservedMemory),
+    ),
+  };
 }

@@ -89,6 +89,10 @@ export class DesignFamily {
       ),
       this.#stated(cluster, "storage") ? {} : storagePatch(today, moved, cluster, isOwn(cluster)),
       removeHostLimitsPatch(moved, cluster.name),
+      // A sizing accounts for stopped VMs by the totals of the exports.
+      moved.scenario.clusters[cluster.name].stopped
+        ? { [pathText(["clusters", cluster.name, "stopped"])]: null }
+        : {},
     ]);
     this.#patch = Object.assign({ ...variant }, ...hardware, variant);
     const target = readWithOverrides(today.resolved.asWritten, this.#patch);

@@ -59,6 +59,7 @@ export function withAmpleHosts(model: Model, placement: SampledPlacement): Model
       cores: AMPLE * host.cores,
       memory: AMPLE * host.memory,
       hugePages: AMPLE * host.hugePages,
+      stopped: undefined,
     })),
     groups: model.groups.map((group) => ({ ...group, localDisk: undefined })),
     clusters: model.clusters.map((cluster) => ({

@@ -1,7 +1,7 @@
 /**
  * The mutable state of hosts and instances during a replication, in flat arrays: their lifecycle phases,
  * their placement and the capacity in use. Only this module moves instances between hosts, so a host's
- * committed capacity always equals the sum over its instances, as invariants.ts checks.
+ * committed capacity always equals the sum over its instances and stopped VMs, as invariants.ts checks.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -9,6 +9,7 @@ import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 import { ShortLists } from "../../kernel/short-lists.ts";
 import { StackSet } from "../../kernel/stack-set.ts";
+import { heldByStoppedVms } from "../../model/hosts.ts";
 import {
   type GroupRecovery,
   type InstanceGroup,
@@ -40,7 +41,7 @@ export class ClusterState extends HostState {
 
   /**
    * The cores reserved on each host. Like the memory reservations (in bytes) and the `allocated` arrays, this
-   * includes incoming migrations.
+   * includes incoming migrations. The reservations also include stopped VMs.
    */
   readonly reservedCpu: Float64Array;
   readonly reservedMemory: Float64Array;
@@ -183,6 +184,9 @@ export class ClusterState extends HostState {
     }
     this.totals = new ClusterTotals(model, arrays);
     for (let host = 0; host < hosts; host++) {
+      const held = heldByStoppedVms(model.hosts[host]);
+      this.reservedCpu[host] = held.cpu;
+      this.reservedMemory[host] = held.memory;
       if (model.hosts[host].joins !== undefined) this.hostPhase[host] = HOST_ABSENT;
       else this.hostJoined(host);
       this.hostChanged(host);

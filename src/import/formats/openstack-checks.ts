@@ -64,8 +64,9 @@ export function checkServer(
 }
 
 /**
- * Records in `host.held` the capacity that is in use on each host beyond its running servers. Stopped servers
- * keep their resources, and the usage that a hypervisor reports also includes servers that the list omits.
+ * Records the capacity that is in use on each host beyond its running servers. Stopped servers keep their
+ * resources, and the usage that a hypervisor reports also includes its reserve and servers that the list
+ * omits.
  */
 export function recordHeldCapacity(
   hypervisors: ReadonlyMap<InventoryHost, Hypervisor>,
@@ -77,14 +78,16 @@ export function recordHeldCapacity(
     if (host === undefined) continue;
     const own = serversOn.get(host) ?? [];
     const { "vCPUs Used": vcpus = 0, "Memory MB Used": mebibytes = 0 } = hypervisors.get(host) ?? {};
-    const held = (kind: "cpu" | "memory", reported: number): number => {
-      const running = sumBy(own, ({ vm, runs }) => (runs ? vm[kind] : 0));
-      const listed = sumBy(own, ({ vm }) => vm[kind]);
+    const unlisted = (kind: "cpu" | "memory", reported: number): number => {
       // A running server of unknown size would be counted twice.
       const isComparable = own.every(({ vm, runs }) => !runs || vm[kind] !== undefined);
-      return Math.max(listed, isComparable ? reported : 0) - running;
+      return isComparable ? Math.max(0, reported - sumBy(own, ({ vm }) => vm[kind])) : 0;
     };
-    host.held = { cpu: held("cpu", vcpus), memory: held("memory", mebibytes * MIB - reservedMemory) };
+    host.unlisted = {
+      cpu: unlisted("cpu", vcpus),
+      memory: unlisted("memory", mebibytes * MIB - reservedMemory),
+    };
+    host.stopped = own.filter(({ runs }) => !runs).map(({ vm: { cpu, memory } }) => ({ cpu, memory }));
   }
 }
 

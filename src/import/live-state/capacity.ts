@@ -9,7 +9,7 @@ import type { Model } from "../../model/model.ts";
 import { memoryOverheadOf } from "../../scenario/compile/overhead.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { type InventoryHost, maxOf, type Vm } from "../inventory.ts";
+import { type Amounts, type InventoryHost, maxOf, type Vm } from "../inventory.ts";
 import type { ClusterDraft, SiteDraft } from "./draft.ts";
 
 /**
@@ -17,7 +17,10 @@ import type { ClusterDraft, SiteDraft } from "./draft.ts";
  * and returns the fields to override.
  */
 interface Claims {
-  readonly ofHost: (host: InventoryHost, modeled: Host) => Partial<Pick<Host, "cores" | "memory">>;
+  readonly ofHost: (
+    host: InventoryHost,
+    modeled: Host,
+  ) => Partial<Pick<Host, "cores" | "memory" | "stopped">>;
   readonly ofVm: (
     vm: Vm,
     modeled: InstanceGroup,
@@ -100,8 +103,8 @@ function claimChanges(model: Model, { hosts, instances }: ClusterDraft): (claims
  */
 function withClaims(site: LiveSite, changes: ClaimChanges): LiveSite {
   const hosts = site.model.hosts.map((host, index) => {
-    const { cores, memory } = changes.hosts.get(index) ?? host;
-    return { ...host, cores, memory };
+    const { cores, memory, stopped } = changes.hosts.get(index) ?? host;
+    return { ...host, cores, memory, stopped };
   });
   const groups = site.model.groups.map((group, index) => {
     const { reservedCpu, reservedMemory } = changes.groups.get(index) ?? group;
@@ -177,21 +180,22 @@ function byAllocationRatios(model: Model, { source, hosts }: ClusterDraft): Capa
   const vmsOn = new Map(grouped(source.vms, ({ host }) => host));
   const [cpu, memory] = (["cpu", "memory"] as const).map((kind) => {
     const fullest = maxOf([...hosts], ([host, index]) => {
-      const allocated = sumBy(vmsOn.get(host) ?? [], (vm) => vm[kind]) + (host.held?.[kind] ?? 0);
+      const vms = [...(vmsOn.get(host) ?? []), ...(model.hosts[index].stopped ?? [])];
+      const allocated = sumBy(vms, (vm) => vm[kind]);
       return allocated / model.hosts[index][kind === "cpu" ? "cores" : kind];
     });
     return Math.max(NOVA_RATIOS[kind], fullest);
   });
-  const at = (ratios: typeof NOVA_RATIOS): Claims => ({
-    ofHost: ({ held }, modeled) => ({
-      cores: modeled.cores - (held?.cpu ?? 0) / ratios.cpu,
-      memory: modeled.memory - (held?.memory ?? 0) / ratios.memory,
-    }),
-    ofVm: (vm) => ({
+  const at = (ratios: typeof NOVA_RATIOS): Claims => {
+    const ofVm = (vm: Amounts): Pick<InstanceGroup, "reservedCpu" | "reservedMemory"> => ({
       reservedCpu: (vm.cpu ?? 0) / ratios.cpu,
       reservedMemory: (vm.memory ?? 0) / ratios.memory,
-    }),
-  });
+    });
+    return {
+      ofVm,
+      ofHost: (_, { stopped }) => ({ stopped: stopped?.map((vm) => ({ ...vm, ...ofVm(vm) })) }),
+    };
+  };
   // If no host's memory is overcommitted now, there is no reason to assume that the cloud allows memory
   // overcommitment.
   const isOvercommitted = memory > NOVA_RATIOS.memory;
@@ -210,9 +214,9 @@ function byAllocationRatios(model: Model, { source, hosts }: ClusterDraft): Capa
 function byRequests(model: Model, { source, index }: ClusterDraft): Capacity {
   const { placement } = model.clusters[index];
   const exact: Claims = {
-    ofHost: ({ allocatable, held }, modeled) => ({
-      cores: (allocatable?.cpu ?? modeled.cores) - (held?.cpu ?? 0),
-      memory: (allocatable?.memory ?? modeled.memory) - (held?.memory ?? 0),
+    ofHost: ({ allocatable, podRequests }, modeled) => ({
+      cores: (allocatable?.cpu ?? modeled.cores) - (podRequests?.cpu ?? 0),
+      memory: (allocatable?.memory ?? modeled.memory) - (podRequests?.memory ?? 0),
     }),
     ofVm: ({ requests }, modeled) => ({
       reservedCpu: requests?.cpu ?? modeled.reservedCpu,

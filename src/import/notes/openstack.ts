@@ -111,8 +111,8 @@ export const OPENSTACK_NOTES = {
     noun: "stopped server",
     affects: ["estimate", "sizing"],
     isListedLate: true,
-    text: (subject) => `The CPU and memory that Nova keeps for ${subject}.`,
-    remedy: 'Add them to "reserved" of the hosts, or shelve the servers.',
+    text: (subject) => `The evacuation of ${subject}, which would take room on other hosts.`,
+    remedy: "Shelve or delete the servers.",
     isRemedyUnprinted: true,
   },
   "openstack-host-devices": {

@@ -7,7 +7,7 @@ import { addGeneralNote, addNote } from "../notes/add.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
 import type { ClusterSetting, ClusterWriteContext } from "./context.ts";
 import { demandOf } from "./demand.ts";
-import { type HostGroup, hostGroups } from "./hosts.ts";
+import { type HostGroup, hostGroups, stoppedSettingOf } from "./hosts.ts";
 import { instanceGroups, type WrittenInstanceGroup } from "./instances.ts";
 import { overcommitSettingsOf, platformSettingOf } from "./limits.ts";
 import { yamlEntryLines } from "./lines.ts";
@@ -57,6 +57,7 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
     ...storage.settings,
     ...Object.entries(cluster.settings).filter(([key]) => !limits.some(([other]) => other === key)),
     ...limits,
+    ...stoppedSettingOf(context, hosts),
     ...demandOf(cluster, open),
   ];
   addNote(context, "peak-load", cluster.vms.length > 0 ? [cluster] : []);

@@ -6,9 +6,9 @@
 import { NO_PLACE } from "../../scenario/schema/places.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { GIB, type InventoryCluster, type InventoryHost, maxOf } from "../inventory.ts";
+import { type Amounts, GIB, type InventoryCluster, type InventoryHost, maxOf } from "../inventory.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
-import type { ClusterWriteContext, WrittenGroup } from "./context.ts";
+import type { ClusterSetting, ClusterWriteContext, WrittenGroup } from "./context.ts";
 import { inGib, roundToThreeDigits, scalarOrList } from "./lines.ts";
 import { sortByName, toNameRanges } from "./names.ts";
 
@@ -21,7 +21,12 @@ export interface HostGroup extends WrittenGroup {
   readonly hosts: readonly InventoryHost[];
   /** The capacity that each host of the group offers to instances, after the platform's reservation. */
   readonly room: Size;
+  /** The stopped servers of each host, with one more for its usage that the exports do not explain. */
+  readonly stopped: ReadonlyMap<InventoryHost, readonly Amounts[]>;
 }
+
+/** The largest share of a node that an estate reserves for pods. */
+const POD_SHARE_MAX = 0.99;
 
 export function hostGroups(context: ClusterWriteContext): HostGroup[] {
   const { cluster, domains, names, groupNames } = context;
@@ -49,9 +54,11 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
     const usual = { cpu: 0, memory: 0, ...platformDefaultsOf(cluster.platform).hosts.any.reserved };
     // The default CPU and memory reservations for the platform itself are sized for servers and could take
     // all of a small machine. Cap them at half of the machine's CPU and memory.
+    const withheld = (kind: keyof Size): number => withheldFromVms(hosts, kind, context.keepsLiveState);
+    const extraReserve = extraReserveOf(hosts, memory);
     const kept = {
-      cpu: Math.max(Math.min(usual.cpu ?? 0, cpu / 2), unallocatable(hosts, "cpu")),
-      memory: Math.max(Math.min(usual.memory ?? 0, memory / 2), unallocatable(hosts, "memory")),
+      cpu: Math.max(Math.min(usual.cpu ?? 0, cpu / 2), withheld("cpu")),
+      memory: Math.max(Math.min(usual.memory ?? 0, memory / 2) + extraReserve, withheld("memory")),
     };
     const isUnusual = kept.cpu !== (usual.cpu ?? 0) || kept.memory !== (usual.memory ?? 0);
     const places = grouped(hosts, (host) => domains.placeOf(host) ?? NO_PLACE);
@@ -87,20 +94,54 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
       node: first.node,
       hosts,
       room: { cpu: cpu - kept.cpu, memory: memory - kept.memory },
+      stopped: new Map(hosts.map((host) => [host, stoppedOn(host, extraReserve)])),
     };
   });
 }
 
 /**
- * Returns the mean CPU or memory per host that KubeVirt nodes withhold from pods, which is their capacity
- * minus their allocatable amount.
+ * Returns the mean CPU or memory per host that KubeVirt nodes withhold from VMs: what is not allocatable, and
+ * the requests of other pods. For `whatif`, the live site counts those pods on each node instead.
  */
-function unallocatable(hosts: readonly InventoryHost[], kind: keyof Size): number {
-  const withheld = sumBy(hosts, ({ cores = 0, memory = 0, allocatable }) => {
+function withheldFromVms(hosts: readonly InventoryHost[], kind: keyof Size, keepsLiveState = false): number {
+  const withheld = sumBy(hosts, ({ cores = 0, memory = 0, allocatable, podRequests }) => {
     const whole = kind === "cpu" ? cores : memory;
-    return whole - (allocatable?.[kind] ?? whole);
+    const offered = allocatable?.[kind] ?? whole;
+    // A scenario's host must leave some room for instances.
+    const requested = keepsLiveState ? 0 : Math.min(podRequests?.[kind] ?? 0, POD_SHARE_MAX * offered);
+    return whole - offered + requested;
   });
   return roundToThreeDigits(withheld / hosts.length, Math.floor);
+}
+
+/**
+ * Returns the bytes that OpenStack hosts reserve beyond the default: the unexplained usage that all `hosts`
+ * have, up to half of their `memory`.
+ */
+function extraReserveOf(hosts: readonly InventoryHost[], memory: number): number {
+  return hosts.reduce((least, { unlisted }) => Math.min(least, unlisted?.memory ?? 0), memory / 2);
+}
+
+function stoppedOn({ stopped = [], unlisted = {} }: InventoryHost, extraReserve: number): Amounts[] {
+  const rest = { cpu: unlisted.cpu, memory: (unlisted.memory ?? 0) - extraReserve };
+  return [...stopped, rest].filter(({ cpu, memory }) => cpu || memory);
+}
+
+/** Returns the setting `stopped`, if any host has stopped servers. */
+export function stoppedSettingOf(
+  { names }: ClusterWriteContext,
+  groups: readonly HostGroup[],
+): ClusterSetting[] {
+  const entries = groups
+    .flatMap(({ stopped }) => [...stopped])
+    .filter(([, vms]) => vms.length > 0)
+    .map(([host, vms]) => [
+      names.of(host),
+      vms
+        .toSorted((a, b) => (b.memory ?? 0) - (a.memory ?? 0) || (b.cpu ?? 0) - (a.cpu ?? 0))
+        .map(({ cpu, memory }) => ({ cpu: cpu || undefined, memory: memory ? inGib(memory) : undefined })),
+    ]);
+  return entries.length === 0 ? [] : [["stopped", Object.fromEntries(entries)]];
 }
 
 function wholeUpTo(most: number, value: number): number | undefined {

@@ -101,12 +101,13 @@ function overcommitRatio(
   );
   const fullest = maxOf(
     groups,
-    ({ hosts, room }) => maxOf(hosts, (host) => requested.get(host)) / room[kind],
+    ({ stopped, room }) =>
+      maxOf([...stopped], ([host, vms]) => (requested.get(host) ?? 0) + sumBy(vms, (vm) => vm[kind])) /
+      room[kind],
   );
-  return Math.max(
-    fullest,
-    sumBy(instances, ({ size, vms }) => size[kind] * vms.length) / totalCapacity(groups, kind),
-  );
+  const running = sumBy(instances, ({ size, vms }) => size[kind] * vms.length);
+  const held = sumBy(groups, ({ stopped }) => sumBy([...stopped.values()].flat(), (vm) => vm[kind]));
+  return Math.max(fullest, (running + held) / totalCapacity(groups, kind));
 }
 
 /**

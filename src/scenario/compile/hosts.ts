@@ -72,10 +72,29 @@ export function addHosts(
   for (const host of clusterHosts) names.add("host", hosts[host].name, [host]);
   for (const { name, indices } of groups) names.add("host", name, indices);
   names.add("host", clusterName, clusterHosts, clusters.length);
+  addStoppedVms(compilation, clusterName, cluster);
   const initialHosts = clusterHosts.filter((host) => hosts[host].joins === undefined);
   const controllers = selectControllerHosts(compilation, clusterName, cluster, initialHosts);
   if (controllers.length > 0) names.add("host", `${clusterName}/controllers`, controllers);
   return clusterHosts;
+}
+
+function addStoppedVms(
+  { names, hosts }: Compilation,
+  cluster: string,
+  { stopped = {}, overcommit }: ClusterSpec,
+): void {
+  for (const [name, sizes] of Object.entries(stopped)) {
+    const path = ["clusters", cluster, "stopped", name];
+    const vms = sizes.map(({ cpu = 0, memory = 0 }) => ({
+      cpu,
+      memory,
+      reservedCpu: cpu / overcommit.cpu,
+      reservedMemory: memory / overcommit.memory,
+    }));
+    for (const host of names.find({ name: `${cluster}/${name}`, path }, ["host"], "host")?.indices ?? [])
+      hosts[host] = { ...hosts[host], stopped: [...(hosts[host].stopped ?? []), ...vms] };
+  }
 }
 
 /**

@@ -20,7 +20,7 @@ type Listing = [place: string, hosts: (string | undefined)[]][];
 /**
  * Returns `written` with each group's list of hosts extended or shortened to match its `count`, if the count
  * has changed from one of the `originals` but the list has not. Instances lose their initial placement on
- * removed hosts.
+ * removed hosts, and the stopped VMs of those hosts are dropped.
  */
 export function withResizedHosts(written: RawMap, originals: readonly RawMap[]): RawMap {
   if (!isMap(written.clusters)) return written;
@@ -34,7 +34,7 @@ export function withResizedHosts(written: RawMap, originals: readonly RawMap[]):
       return isRecounted ? fittedToCount(group, key, asMap(cluster.instances)) : group;
     });
     const changed = earlier.filter((groups) => JSON.stringify(groups) !== JSON.stringify(hosts));
-    if (changed.length === 0 || !isMap(cluster.instances)) return { ...cluster, hosts };
+    if (changed.length === 0) return { ...cluster, hosts };
     const kept = new Set(listedHostNames(hosts));
     // A group without a list of names numbers its hosts, and a numbered name can equal an old name.
     const isNumbered = (host: string): boolean => {
@@ -46,10 +46,16 @@ export function withResizedHosts(written: RawMap, originals: readonly RawMap[]):
     const gone = new Set(
       changed.flatMap(listedHostNames).filter((host) => !kept.has(host) && !isNumbered(host)),
     );
+    const { instances, stopped } = cluster;
     return {
       ...cluster,
       hosts,
-      instances: transformNestedMaps(cluster.instances, (group) => withoutHosts(group, gone)),
+      ...(isMap(instances) && {
+        instances: transformNestedMaps(instances, (group) => withoutHosts(group, gone)),
+      }),
+      ...(isMap(stopped) && {
+        stopped: Object.fromEntries(Object.entries(stopped).filter(([host]) => !gone.has(host))),
+      }),
     };
   });
   return { ...written, clusters };

@@ -14,7 +14,7 @@ import { map, named, withCountShorthand } from "./maps.ts";
 import { type Money, money } from "./money.ts";
 import { ACTIVE_MEMORY, activeMemory, overload } from "./overload.ts";
 import { reset } from "./people.ts";
-import { capacity } from "./quantities.ts";
+import { capacity, size } from "./quantities.ts";
 import { name as domainName, type Name } from "./reference.ts";
 import { storageOn } from "./storage.ts";
 import { time } from "./time.ts";
@@ -23,6 +23,8 @@ import {
   describeValue,
   either,
   flag,
+  list,
+  number,
   optional,
   required,
   setting,
@@ -74,6 +76,8 @@ const spare = either(
   }),
   (written) => !isMap(written),
 );
+
+const stoppedVm = map({ cpu: optional(number(0), "vCPUs"), memory: optional(size, "memory") });
 
 const COMMON_DEFAULTS: DefaultTree = {
   eviction: sourced("migrate", "instances are live-migrated before host maintenance where possible"),
@@ -156,6 +160,10 @@ const keysOn = (platform: Platform) => ({
     "when a lack of CPU or memory harms an instance: `overload: {degraded: 5%, down: 60%}`; `none` ignores it",
   ),
   pools: optional(named(pool), "resource pools, each with `shares` and `reserved`"),
+  stopped: optional(
+    named(list(stoppedVm), "hosts"),
+    "powered-off VMs that keep their claims on a host, as in OpenStack: `stopped: {host-01: {cpu: 4, memory: 16GiB}}`, or a list for each host",
+  ),
   evc: setting(flag, "Enhanced vMotion Compatibility (EVC): all hosts expose the oldest CPU generation"),
   proactive: setting(
     word("none", "quarantine", "mixed", "maintenance"),
@@ -175,6 +183,7 @@ const WITHOUT_VMS = {
   activeMemory: 1,
   overload: "none",
   evc: false,
+  stopped: undefined,
   proactive: "none",
   diskTimeout: undefined,
   reset: undefined,

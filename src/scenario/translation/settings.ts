@@ -14,6 +14,7 @@ const DISTRIBUTED = ["vsan", "ceph", "longhorn", "aos"];
  */
 const LOST = {
   pools: "Resource pools are",
+  stopped: "The claims of stopped VMs are",
   proactive: "Proactive HA is",
   networkGap: "The measured network gap of a migration is",
   cost: "The costs of the old clusters are",

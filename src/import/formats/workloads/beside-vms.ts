@@ -74,7 +74,7 @@ function addRequests(cluster: InventoryCluster, pods: readonly PodManifest[]): v
   const podsOn = new Map(grouped(others, ({ spec }) => spec?.nodeName));
   for (const host of hosts) {
     const own = podsOn.get(host.name) ?? [];
-    host.held = { cpu: requestsOf(own, "cpu"), memory: requestsOf(own, "memory") };
+    host.podRequests = { cpu: requestsOf(own, "cpu"), memory: requestsOf(own, "memory") };
   }
 }
 
