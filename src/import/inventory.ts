@@ -352,6 +352,8 @@ export interface InventoryRule {
   readonly byZone?: boolean;
   /** The topology domain of each node by name, if the domains are neither hosts nor zones. */
   readonly domainOf?: ReadonlyMap<string, string>;
+  /** For KubeVirt's pod affinity, true if all `vms` require each other on one host. */
+  readonly bindsToOneHost?: boolean;
   /** For KubeVirt, whether a required term also selects the pod of the VM that has it. */
   readonly selectsOwnPod?: boolean;
   /**

@@ -17,7 +17,7 @@ import type { Host } from "./hosts.ts";
 import type { Instance, InstanceGroup } from "./instances.ts";
 import type { PodQuota } from "./kubernetes.ts";
 import type { Quorum } from "./quorums.ts";
-import type { Rule } from "./rules.ts";
+import type { AffinityGroup, Rule } from "./rules.ts";
 import type { ScriptedEvent } from "./script.ts";
 import type { ServiceData } from "./service-data.ts";
 import type { Service } from "./services.ts";
@@ -48,6 +48,7 @@ export interface Model {
   readonly groups: readonly InstanceGroup[];
   readonly instances: readonly Instance[];
   readonly rules: readonly Rule[];
+  readonly affinityGroups?: readonly AffinityGroup[];
   readonly stores: readonly Datastore[];
   readonly quorums: readonly Quorum[];
   readonly services: readonly Service[];

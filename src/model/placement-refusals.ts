@@ -16,6 +16,7 @@ export const PLACEMENT_REFUSALS = [
   "memory full",
   "CPU full",
   "NUMA nodes full",
+  "affinity rule",
 ] as const;
 export type PlacementRefusal = (typeof PLACEMENT_REFUSALS)[number];
 

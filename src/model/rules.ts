@@ -27,3 +27,9 @@ export interface Rule {
   /** For a "separate" rule, true if a migrating instance also excludes itself from its present place. */
   readonly countsOldPod?: boolean;
 }
+
+/** Instances of one cluster that must run on one host. No instance is in two affinity groups. */
+export interface AffinityGroup {
+  readonly name: string;
+  readonly instances: readonly number[];
+}

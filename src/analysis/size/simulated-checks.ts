@@ -6,6 +6,7 @@ import type { EventHandlers } from "../../engine/mechanisms/dispatcher.ts";
 import { Simulation } from "../../engine/simulation.ts";
 import { withoutRandomFaults } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
+import { migratesTogether } from "../../model/policies/placement.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
 import { DAY } from "../../text/units.ts";
 import { overloadOf } from "../../warnings/overload/overload.ts";
@@ -73,13 +74,16 @@ function checkOf({ unplaced, needed_cores }: OverloadFigures): FailedCheck["chec
  * Returns the VMs that a drain stops however many hosts there are, because they cannot live-migrate
  * elsewhere.
  */
-export function nonMigratableVms({ clusters, instances, groups, rules }: Model, cluster: number): number[] {
-  const { hosts, instances: own } = clusters[cluster];
+export function nonMigratableVms(model: Model, cluster: number): number[] {
+  const { clusters, instances, groups, rules, affinityGroups = [] } = model;
+  const { hosts, instances: own, placement } = clusters[cluster];
   const pins = rules.filter(
     ({ kind, must, allowed }) =>
       kind === "pin" && must && hosts.filter((host) => allowed[host] === 1).length < 2,
   );
-  const pinned = new Set(pins.flatMap((rule) => rule.instances));
+  const pinned = new Set(
+    [...pins, ...(migratesTogether(placement) ? [] : affinityGroups)].flatMap((rule) => rule.instances),
+  );
   return own.filter((vm) => {
     const { migratable, eviction } = groups[instances[vm].group];
     return !migratable || eviction === "restart" || pinned.has(vm);

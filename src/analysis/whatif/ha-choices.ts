@@ -118,7 +118,7 @@ class HaManager {
    */
   #choiceFor(vm: number): HaNode | undefined {
     const partners =
-      this.#site.affinityGroups.find(({ instances }) => instances.includes(vm))?.instances ?? [];
+      this.#site.model.affinityGroups?.find(({ instances }) => instances.includes(vm))?.instances ?? [];
     const nodes = this.#candidatesFor(vm).sort((a, b) => a.count - b.count || compareText(a.name, b.name));
     return nodes.find(({ guests }) => partners.some((other) => guests.has(other))) ?? nodes.at(0);
   }

@@ -8,10 +8,14 @@ import { POD_PENDING } from "../../engine/mechanisms/kubernetes/pod-table.ts";
 import { DEFAULT_PLACEMENT, restartOptionsOf } from "../../engine/mechanisms/placement/options.ts";
 import type { RefusedPlacement } from "../../engine/mechanisms/placement/placement.ts";
 import { NONE } from "../../kernel/none.ts";
+import { migratesTogether } from "../../model/policies/placement.ts";
 import { grouped } from "../../text/format/grouped.ts";
+import { nameList } from "../../text/format/name-list.ts";
 import { refusalText } from "../../text/format/refusal.ts";
 import type { ProbeState } from "./probe-state.ts";
 import { type CheckedFact, POD_SLOT, type SiteQuota } from "./site.ts";
+
+const NAMES_MAX = 3;
 
 /** Why no host can take a VM, with the checks that the candidate hosts fail. */
 export interface Explanation {
@@ -106,14 +110,34 @@ export function whyNoHostTakes(
   if (others.length === 0)
     return { messageSuffix: "has nowhere to run: its cluster has no other host", checks: ["capacity"] };
   const options = move === "migration" ? DEFAULT_PLACEMENT : restartOptionsOf(cluster);
-  const refusals = others.flatMap((host) => {
-    const refused = simulation.mechanisms.placement.refusal(vm, host, options);
-    return refused === undefined ? [] : wordedRefusal(probe, vm, host, refused);
-  });
-  if (refusals.length < others.length) return undefined;
+  const refused = others.flatMap((host) => simulation.mechanisms.placement.refusal(vm, host, options) ?? []);
+  if (refused.length < others.length) return undefined;
+  if (refused.some(({ reason }) => reason === "affinity rule")) return whyNotTogether(probe, vm, move);
+  const refusals = refused.map((refusal, i) => wordedRefusal(probe, vm, others[i], refusal));
   return {
     messageSuffix: `has nowhere to run: ${summaryOf("other host", refusals)}`,
     checks: [...new Set(refusals.map(({ check }) => check))],
+  };
+}
+
+function whyNotTogether(
+  { site, simulation }: ProbeState,
+  vm: number,
+  move: "migration" | "restart",
+): Explanation {
+  const { model, state } = simulation.context;
+  const { affinityGroups = [] } = model;
+  const [{ name, instances }] = affinityGroups.filter((group) => group.instances.includes(vm));
+  const names = instances.flatMap((other) => (other === vm ? [] : (site.instances[other]?.name ?? [])));
+  const partners = `${nameList(names, NAMES_MAX)} under the rule ${name}`;
+  if (move === "migration" && !migratesTogether(model.clusters[state.clusterOf(vm)].placement))
+    return { messageSuffix: `must stay with ${partners}, and none can move first`, checks: ["rules"] };
+  return {
+    messageSuffix:
+      move === "migration"
+        ? `must move with ${partners}, and no host can take them all`
+        : `must run with ${partners}, whose host cannot take it`,
+    checks: ["rules", "capacity"],
   };
 }
 

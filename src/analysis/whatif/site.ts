@@ -151,12 +151,6 @@ export interface SiteLimit {
   readonly only?: "migration";
 }
 
-/** VMs that the platform migrates together, under the rule `name`. */
-export interface SiteAffinityGroup {
-  readonly name: string;
-  readonly instances: readonly number[];
-}
-
 /** A set of hosts of which only some may be out of service, such as those with the replicas of a volume. */
 export interface HostReserve<Host = number> {
   readonly check: CheckName;
@@ -243,7 +237,6 @@ export interface LiveSite {
   readonly gaps: readonly SiteGap[];
   readonly clusters: readonly SiteClusterFacts[];
   readonly limits: readonly SiteLimit[];
-  readonly affinityGroups: readonly SiteAffinityGroup[];
   readonly quotas: readonly SiteQuota[];
   readonly reserves: readonly HostReserve[];
   readonly assumptions: readonly SiteAssumption[];

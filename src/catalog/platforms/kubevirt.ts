@@ -280,6 +280,10 @@ export const kubevirt: Platform = {
     },
     placement: {
       strategy: sourced("most-free", "kube-scheduler, NodeResourcesFit LeastAllocated"),
+      affinity: sourced(
+        "one-at-a-time",
+        "kube-scheduler, InterPodAffinity: a new pod must join the others, unless it is the first of its kind",
+      ),
       ...memoryOverhead(
         1,
         "kubevirt, pkg/hypervisor/kvm/hypervisorbackend.go: 260 MiB, 8 MiB per vCPU and 1/512 of the memory",

@@ -147,6 +147,10 @@ export const openstack: Platform = {
       strategy: sourced("weighers", "nova/weights.py, nova/conf/scheduler.py"),
       needsHostThreads: sourced(true, `${INVENTORY}: max_unit of VCPU`),
       needsHostMemory: sourced(true, `${INVENTORY}: max_unit of MEMORY_MB`),
+      affinity: sourced(
+        "fixed-host",
+        "nova/scheduler/filters/affinity_filter.py: only the hosts of the server group pass, even if they are down",
+      ),
       claimsLocalDisk: sourced(
         true,
         `nova/scheduler/utils.py: a server without a boot volume requests DISK_GB; ${COMPUTE} initial_disk_allocation_ratio 1.0`,

@@ -66,6 +66,7 @@ export const proxmox: Platform = {
         "most-free",
         `${DOCS}: selects the node with the fewest services, modeled as the node with the most free capacity`,
       ),
+      affinity: sourced("moves-together", `${MANAGER} queue_resource_motion and select_service_node`),
       needsHostThreads: sourced(
         true,
         `${QEMU_SERVER} config_to_command: a VM with more vCPUs does not start`,

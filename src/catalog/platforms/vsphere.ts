@@ -193,6 +193,10 @@ export const vsphere: Platform = {
       strategy: sourced("most-free", "vSphere 8.0 GUID-FA8B166D: VMs are placed by free capacity"),
       countsDemand: assumed(true, "in exports of real clusters with idle CPUs, memory is spread evenly"),
       needsHostThreads: sourced(true, "vSphere API, faults NotEnoughCpus and NotEnoughLogicalCpus"),
+      affinity: sourced(
+        "ignored-on-restart",
+        "Broadcom 309866: HA does not consult affinity rules, and DRS restores them after the power-on",
+      ),
     },
     migration: {
       enabled: sourced(true, "vMotion"),

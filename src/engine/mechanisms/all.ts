@@ -104,7 +104,7 @@ export function createMechanisms(context: Context) {
   const hangingGuests = new HangingGuests(context);
   const hostClaims = new HostClaims(context);
   const demand = new Demand(context, hostClaims);
-  const migrations = new Migrations(context, links);
+  const migrations = new Migrations(context, links, placement);
   const rebalancing = new Rebalancing(context, migrations, demand, placement, restart);
   const maintenance = new Maintenance(context, {
     migrations,

@@ -18,6 +18,7 @@ import {
   withVariant,
 } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
+import { Affinity } from "./affinity.ts";
 import { EXCLUDED } from "./capacity-index.ts";
 import { FreeCapacity } from "./free-capacity.ts";
 import { type HostOrderKey, HostRanks } from "./host-ranks.ts";
@@ -115,6 +116,8 @@ export class ClusterState extends HostState {
   readonly ranks: HostRanks;
   readonly totals: ClusterTotals;
   readonly rules: Rules;
+  /** Undefined if the model has no affinity groups. */
+  readonly affinity: Affinity | undefined;
   /** The group of each instance, cached from the model to save a lookup. */
   private readonly groups: readonly InstanceGroup[];
   private readonly positionOfHost: Int32Array;
@@ -173,6 +176,9 @@ export class ClusterState extends HostState {
     this.departing = this.hostJournal.int32();
     this.changedHosts = new StackSet(arrays, model.clusters.length, hosts);
     this.rules = new Rules(model, arrays);
+    this.affinity = model.affinityGroups?.length
+      ? new Affinity(model.affinityGroups, instances, arrays)
+      : undefined;
     this.groups = model.instances.map(({ group, variant }) => withVariant(model.groups[group], variant));
     this.freeCapacity = new FreeCapacity(model, arrays, this.rules);
     this.ranks = new HostRanks(model, arrays);
@@ -206,10 +212,10 @@ export class ClusterState extends HostState {
     this.hostChanged(host);
   }
 
-  /** Returns whether `host` holds as many instances as its platform allows, counting incoming migrations. */
-  isFull(host: number): boolean {
+  /** Returns whether `more` instances would exceed the limit of `host`, counting incoming migrations. */
+  isFull(host: number, more = 1): boolean {
     const { maxPerHost } = this.model.clusters[this.model.hosts[host].cluster].placement;
-    return this.countOn[host] + this.arriving.count(host) >= maxPerHost;
+    return this.countOn[host] + this.arriving.count(host) + more > maxPerHost;
   }
 
   clusterOf(instance: number): number {
@@ -236,6 +242,10 @@ export class ClusterState extends HostState {
     return recovery ?? this.model.clusters[cluster].recovery;
   }
 
+  isInAffinityGroup(instance: number): boolean {
+    return this.affinity?.membersOf(instance) !== undefined;
+  }
+
   /** Returns whether the platform itself restarts `instance` on another host after its own has failed. */
   failsOver(instance: number): boolean {
     const group = this.groupOf(instance);
@@ -247,6 +257,7 @@ export class ClusterState extends HostState {
     this.link(instance, host);
     this.commit(instance, host, 1);
     this.numa?.attached(instance, host);
+    this.affinity?.attached(instance, host);
     this.instanceChanged(instance);
   }
 

@@ -183,10 +183,7 @@ function labelValues(nodes: readonly ListedNode[], key: string): Map<string, str
   return new Map(nodes.flatMap(({ name, labels }) => (key in labels ? [[name, labels[key]]] : [])));
 }
 
-/**
- * Returns the `podAffinity` rules. A scenario cannot express them, so estate.yaml only lists them. VMs that
- * all require each other on one host are immovable, because KubeVirt migrates one at a time.
- */
+/** Returns the `podAffinity` rules. Only VMs that all require each other on one host are simulated. */
 function togetherRules(source: RuleSource): InventoryRule[] {
   return sharedTerms(source, "unmatched-pod-affinity", ({ spec }) => termsOf(spec.affinity.podAffinity)).map(
     ({ name, term, must, owners, targets }) => {
@@ -195,14 +192,9 @@ function togetherRules(source: RuleSource): InventoryRule[] {
         all.length === owners.size &&
         levelOf(term.topologyKey, source.nodes) === "host" &&
         all.every(({ vm }) => vm.host !== undefined && vm.host === all[0].vm.host);
-      for (const { vm } of must ? owners : []) {
-        const messageSuffix =
-          "requires the other VMs of its pod affinity on its target, and none can move first";
-        if (!isLocked) addFact(vm, "rules", "doubt", "has a required pod affinity, which is not simulated");
-        else
-          for (const effect of ["immovable", "blocks"] as const) addFact(vm, "rules", effect, messageSuffix);
-      }
-      return { name, kind: "together", must, vms: all.map(({ vm }) => vm) };
+      for (const { vm } of must && !isLocked ? owners : [])
+        addFact(vm, "rules", "doubt", "has a required pod affinity, which is not simulated");
+      return { name, kind: "together", must, vms: all.map(({ vm }) => vm), bindsToOneHost: must && isLocked };
     },
   );
 }

@@ -7,7 +7,6 @@ import type {
   GapComponents,
   HostReserve,
   LiveSite,
-  SiteAffinityGroup,
   SiteAssumption,
   SiteClusterFacts,
   SiteGap,
@@ -23,7 +22,7 @@ import type { Host } from "../../model/hosts.ts";
 import type { Instance, InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import type { Quorum } from "../../model/quorums.ts";
-import type { Rule } from "../../model/rules.ts";
+import type { AffinityGroup, Rule } from "../../model/rules.ts";
 import type { Service, Term } from "../../model/services.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { InventoryCluster, InventoryHost, Vm } from "../inventory.ts";
@@ -47,6 +46,7 @@ export class SiteDraft implements LiveSite {
     groups: InstanceGroup[];
     instances: Instance[];
     rules: Rule[];
+    affinityGroups: AffinityGroup[];
     domains: Domain[];
     quorums: Quorum[];
     services: Service[];
@@ -56,7 +56,6 @@ export class SiteDraft implements LiveSite {
   readonly clusters: SiteClusterFacts[];
   targets: SiteTarget[] = [];
   readonly limits: SiteLimit[] = [];
-  affinityGroups: SiteAffinityGroup[] = [];
   readonly quotas: SiteQuota[] = [];
   readonly reserves: HostReserve[] = [];
   readonly assumptions: SiteAssumption[] = [];
@@ -76,6 +75,7 @@ export class SiteDraft implements LiveSite {
       groups: [...groups],
       instances: [...instances],
       rules: [...rules],
+      affinityGroups: [],
       domains: [...model.domains],
       quorums: [...model.quorums],
       services: [...model.services],

@@ -2,8 +2,9 @@
  * Adds the affinity rules between the VMs of one cluster. A scenario cannot express them, because `whatif`
  * gives each VM its own group.
  */
-import type { LiveSite, SiteAffinityGroup, SiteInstance } from "../../analysis/whatif/site.ts";
-import type { Rule } from "../../model/rules.ts";
+import type { LiveSite, SiteInstance } from "../../analysis/whatif/site.ts";
+import type { AffinityGroup, Rule } from "../../model/rules.ts";
+import { affinityGroupsOf } from "../affinity-groups.ts";
 import type { InventoryRule } from "../inventory.ts";
 import type { ClusterDraft, SiteDraft } from "./draft.ts";
 
@@ -15,24 +16,17 @@ const UNLESS_DRS_YIELDS = "DRS or an administrator breaks the rule";
 
 export function addRules(draft: SiteDraft, cluster: ClusterDraft): void {
   const { platform, rules } = cluster.source;
+  const isAssumed = ({ must }: InventoryRule): boolean => platform === "vsphere" && !must;
   for (const rule of rules) {
     const instances = rule.vms.flatMap((vm) => cluster.instances.get(vm) ?? []);
     draft.addScope("rule", rule.name, { instances });
     if (rule.kind === "on") describeHostRule(draft, cluster, rule, instances);
     if (instances.length < (rule.selectsOwnPod ? 1 : 2)) continue;
-    const isAssumed = platform === "vsphere" && !rule.must;
-    if (rule.kind === "apart") addAntiAffinity(draft, cluster, rule, instances, isAssumed);
-    // OpenStack and KubeVirt migrate VMs one at a time instead of as a bundle, so their readers handle VM-VM
-    // affinity themselves.
-    if (rule.kind === "together" && (platform === "vsphere" || platform === "proxmox"))
-      addBundle(draft, { name: rule.name, instances }, isAssumed);
-    if (rule.kind === "together" && platform === "proxmox")
-      draft.gaps.push({
-        text: `HA restarts the guests of the rule ${rule.name} on one node, which is not simulated.`,
-        check: "rules",
-        instances,
-        step: "failure",
-      });
+    if (rule.kind === "apart") addAntiAffinity(draft, cluster, rule, instances, isAssumed(rule));
+  }
+  for (const group of affinityGroupsOf(cluster.source)) {
+    const instances = group.vms.flatMap((vm) => cluster.instances.get(vm) ?? []);
+    addAffinityGroup(draft, { name: group.name, instances }, group.rules.every(isAssumed));
   }
 }
 
@@ -88,22 +82,11 @@ function addAntiAffinity(
   if (isAssumed) assumptions.push({ check: "rules", unless: UNLESS_DRS_YIELDS, lift });
 }
 
-/**
- * Adds a group of VMs that must stay on one host. Rules that share a VM are merged into one group, because
- * all their VMs must then stay together.
- */
-function addBundle(draft: SiteDraft, { name, instances }: SiteAffinityGroup, isAssumed: boolean): void {
-  const overlapping = draft.affinityGroups.filter((other) =>
-    other.instances.some((vm) => instances.includes(vm)),
-  );
-  const bundle = {
-    name,
-    instances: [...new Set([...overlapping.flatMap((other) => other.instances), ...instances])],
+function addAffinityGroup({ model, assumptions }: SiteDraft, group: AffinityGroup, isAssumed: boolean): void {
+  model.affinityGroups.push(group);
+  const lift = (site: LiveSite): LiveSite => {
+    const affinityGroups = site.model.affinityGroups?.filter((other) => other !== group);
+    return { ...site, model: { ...site.model, affinityGroups } };
   };
-  draft.affinityGroups = [...draft.affinityGroups.filter((other) => !overlapping.includes(other)), bundle];
-  const lift = (site: LiveSite): LiveSite => ({
-    ...site,
-    affinityGroups: site.affinityGroups.filter((other) => other !== bundle),
-  });
-  if (isAssumed) draft.assumptions.push({ check: "rules", unless: UNLESS_DRS_YIELDS, lift });
+  if (isAssumed) assumptions.push({ check: "rules", unless: UNLESS_DRS_YIELDS, lift });
 }

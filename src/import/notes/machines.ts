@@ -147,7 +147,7 @@ export const MACHINE_NOTES = {
     objects: "rule",
     noun: "VM-VM affinity rule",
     affects: ["estimate", "sizing"],
-    text: (subject) => `${subject}. quorate does not model rules that keep VMs together.`,
+    text: (subject) => `${subject}. Only a rule that keeps VMs without anti-affinity on one host is modeled.`,
     remedy: null,
   },
   "soft-host-rules": {

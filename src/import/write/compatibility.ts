@@ -78,7 +78,13 @@ export function noteCpuRestrictedVms(context: ClusterWriteContext, members: read
  * Returns a word for the name of a restricted group, which tells it apart from unrestricted VMs of the same
  * kind.
  */
-export function restrictedGroupLabelOf({ vm, compatible, settings }: ClassifiedVm): string | undefined {
+export function restrictedGroupLabelOf({
+  vm,
+  compatible,
+  together,
+  settings,
+}: ClassifiedVm): string | undefined {
+  if (together !== undefined) return together;
   if (compatible !== undefined) return "limited";
   if (settings.migration !== vm.settings.migration) return "fixed";
   return settings.runStrategy && RUN_STRATEGY_LABELS[settings.runStrategy];

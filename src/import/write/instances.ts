@@ -130,7 +130,7 @@ function memberOf(
 
 function keyOf(
   { cluster, names }: ClusterWriteContext,
-  { vm, kind, role, apart, hosts = [], compatible = hosts, sizeClass, settings }: ClassifiedVm,
+  { vm, kind, role, apart, together, hosts = [], compatible = hosts, sizeClass, settings }: ClassifiedVm,
   zones: Zones,
 ): string {
   const sizeKey = isBySize(kind) && [
@@ -141,7 +141,8 @@ function keyOf(
     ...(zones.has(vm.zone) && vm.isPinnedToZone === false ? ["unpinned"] : []),
   ];
   const rule = apart && [apart.name, cluster.rules.indexOf(apart)];
-  return JSON.stringify([kind, role, rule, sizeKey, compatible.map((host) => names.of(host)).sort()]);
+  const hostNames = compatible.map((host) => names.of(host)).sort();
+  return JSON.stringify([kind, role, rule, sizeKey, hostNames, ...(together ? [together] : [])]);
 }
 
 function isBySize(kind: ClassifiedVm["kind"]): boolean {
@@ -156,7 +157,7 @@ function groupOf(
   fixedName?: string,
 ): WrittenInstanceGroup {
   const [first] = members;
-  const { kind, apart, compatible } = first;
+  const { kind, apart, together, compatible } = first;
   const hosts = compatible ?? first.hosts;
   const vms = members.map(({ vm }) => vm);
   const { hasControllers } = resources;
@@ -171,6 +172,7 @@ function groupOf(
     hasControllers,
     keepsCurrentHosts:
       kind !== "others" ||
+      together !== undefined ||
       (open.length > 1 &&
         (hosts !== undefined ||
           first.settings.migration === "none" ||
@@ -190,6 +192,7 @@ function groupOf(
     disk: diskOf(context, vms),
     ...settings,
     storage: settings.storage && resources.storage.written(settings.storage),
+    together,
     ...placement.written,
   };
   const usual = fixedName ?? nameOf(context, first, placement.zone);

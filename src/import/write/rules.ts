@@ -1,8 +1,9 @@
 /**
- * Reduces a cluster's rules to what an instance group can express for each VM: one anti-affinity rule and a
- * set of allowed hosts.
+ * Reduces a cluster's rules to what an instance group can express for each VM: one anti-affinity rule or
+ * affinity group, and a set of allowed hosts.
  */
 
+import { affinityGroupsOf } from "../affinity-groups.ts";
 import type { InventoryHost, InventoryRule, Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { ClusterWriteContext } from "./context.ts";
@@ -10,6 +11,8 @@ import { sortByName } from "./names.ts";
 
 export interface VmConstraints {
   readonly apart?: InventoryRule;
+  /** The label of the VM's affinity group. */
+  readonly together?: string;
   /** The hosts that the VM must run on. By default, it can run on any host. */
   readonly hosts?: readonly InventoryHost[];
 }
@@ -43,11 +46,37 @@ export function constraintsOf(context: ClusterWriteContext): Map<Vm, VmConstrain
             constraints.set(vm, { ...constraints.get(vm), hosts: left[i] });
     }
   }
+  const written = context.keepsLiveState ? new Set() : addAffinityLabels(context, constraints);
   addNote(context, "rules-with-too-few-vms", idle);
-  addNote(context, "affinity-rules", together);
+  addNote(
+    context,
+    "affinity-rules",
+    together.filter((rule) => !written.has(rule)),
+  );
   addNote(context, "soft-host-rules", softHostRules, { machines: softHostRules.flatMap(({ vms }) => vms) });
   addNote(context, "unsatisfiable-rules", unsatisfiable);
   return constraints;
+}
+
+/**
+ * Gives the VMs of each affinity group a label, and returns the rules that the labels express. A group is
+ * omitted if one of its VMs has anti-affinity, whose instance group a label would split.
+ */
+function addAffinityLabels(
+  { cluster, groupNames }: ClusterWriteContext,
+  constraints: Map<Vm, VmConstraints>,
+): Set<InventoryRule> {
+  const groups = sortByName(affinityGroupsOf(cluster), ({ name }) => name).filter(({ vms }) =>
+    vms.every((vm) => constraints.get(vm)?.apart === undefined),
+  );
+  const labels = new Set<string>();
+  for (const { name, vms } of groups) {
+    const plain = groupNames.sanitize("rule", name).replace(/-(\d+)$/, "_$1");
+    const together = labels.has(plain) ? `${plain}_${labels.size + 1}` : plain;
+    labels.add(together);
+    for (const vm of vms) constraints.set(vm, { ...constraints.get(vm), together });
+  }
+  return new Set(groups.flatMap(({ rules }) => rules));
 }
 
 /**

@@ -15,6 +15,14 @@ export interface PlacementPolicy {
   readonly needsHostMemory?: boolean;
   /** Whether the local disks of the instances on a host must fit into the host's `disk`. */
   readonly claimsLocalDisk?: boolean;
+  /**
+   * How the platform treats the members of an affinity group:
+   * - "moves-together": they migrate together, and a restart follows the first that has a host.
+   * - "ignored-on-restart": they migrate together, but a restart can separate them.
+   * - "one-at-a-time": none can migrate first, and a restart follows the first that has a host.
+   * - "fixed-host": they never leave their first host.
+   */
+  readonly affinity: "moves-together" | "ignored-on-restart" | "one-at-a-time" | "fixed-host";
   /** The maximum number of instances on one host. */
   readonly maxPerHost: number;
   /** The memory that the platform reserves for each instance in addition to the guest's, in bytes. */
@@ -23,4 +31,9 @@ export interface PlacementPolicy {
   readonly overheadPerCpu: number;
   /** The further memory overhead, as a fraction of the guest's memory. */
   readonly overheadShare: number;
+}
+
+/** Returns whether the members of an affinity group can live-migrate. */
+export function migratesTogether({ affinity }: PlacementPolicy): boolean {
+  return affinity === "moves-together" || affinity === "ignored-on-restart";
 }

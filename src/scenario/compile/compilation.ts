@@ -11,7 +11,7 @@ import type { FailureProcess, Owner } from "../../model/failures.ts";
 import type { Host } from "../../model/hosts.ts";
 import type { Instance, InstanceGroup } from "../../model/instances.ts";
 import type { Quorum } from "../../model/quorums.ts";
-import type { Rule } from "../../model/rules.ts";
+import type { AffinityGroup, Rule } from "../../model/rules.ts";
 import type { ServiceData } from "../../model/service-data.ts";
 import type { Service } from "../../model/services.ts";
 import { type KeyPath, pathText } from "../paths.ts";
@@ -77,6 +77,7 @@ export class Compilation {
   readonly instances: Instance[] = [];
   readonly clusters: Cluster[] = [];
   readonly rules: Rule[] = [];
+  readonly affinityGroups: AffinityGroup[] = [];
   readonly stores: Datastore[] = [];
   readonly quorums: Quorum[] = [];
   readonly services: Service[] = [];

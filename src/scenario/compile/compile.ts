@@ -39,7 +39,7 @@ import { checkLateHosts } from "./late-hosts.ts";
 import { ModelTooLargeError, SizeLimits } from "./limits.ts";
 import { checkNesting } from "./nesting.ts";
 import { ASSUMED_RESPONSE, compileCrews } from "./people.ts";
-import { addInitialPlacement, compileRules } from "./rules.ts";
+import { addAffinityGroups, addInitialPlacement, compileRules } from "./rules.ts";
 import { compileScript } from "./script.ts";
 import { checkRecoveryObjectives, withScriptedWindows } from "./services/objectives.ts";
 import { addServices, finishedServices, serviceNames } from "./services/services.ts";
@@ -224,6 +224,7 @@ function assemble(compilation: Compilation, { name, scenario, record, legacy }: 
     groups: compilation.groups,
     instances: compilation.instances,
     rules: compilation.rules,
+    ...(compilation.affinityGroups.length > 0 && { affinityGroups: compilation.affinityGroups }),
     stores: compilation.stores,
     quorums: compilation.quorums,
     services: finishedServices(compilation),
@@ -311,6 +312,7 @@ function addRulesAndStores(compilation: Compilation, cluster: number): void {
     compilation.rules.push(...compileRules(compilation, scope, group, members));
     addInitialPlacement(compilation, scope, group, members);
   }
+  addAffinityGroups(compilation, name, instances);
   for (const { storage, witness } of stores) {
     const store = compileStore(compilation, scope, cluster, storage, witness);
     compilation.stores.push(store);

@@ -1,15 +1,16 @@
 /**
- * Compiles placement rules from the scenario keys `apart` (anti-affinity), `spread` (topology spread) and
- * `in` (host affinity).
+ * Compiles placement rules from the scenario keys `apart` (anti-affinity), `spread` (topology spread), `in`
+ * (host affinity) and `together` (VM-VM affinity).
  */
 import type { Rule } from "../../model/rules.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import type { KeyPath } from "../paths.ts";
 import type { InstanceGroupSpec } from "../schema/instances.ts";
 import type { Name } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
 import { checkAllInDomain, domainMatcher, sharedKinds } from "./dependencies.ts";
 import { locationsOf } from "./domains/domain-graph.ts";
-import type { ExpandedGroup } from "./groups.ts";
+import { type ExpandedGroup, groupsOf } from "./groups.ts";
 import type { NameMatch } from "./names.ts";
 
 /** The cluster to which a placement rule applies, with its hosts as indices into `Model.hosts`. */
@@ -82,6 +83,29 @@ export function compileRules(
   // (`ties`). Each pair of a rule and a host counts as a tenth of a link.
   compilation.limits.take("ties", (rules.length * compilation.hosts.length) / 10, path);
   return rules;
+}
+
+/** Adds an affinity group for each `together` label among the `instances` of the cluster `cluster`. */
+export function addAffinityGroups(
+  compilation: Compilation,
+  cluster: string,
+  instances: readonly number[],
+): void {
+  const labeled: { label: string; instance: number }[] = [];
+  let next = 0;
+  for (const { key, spec } of groupsOf(compilation.scenario, cluster)) {
+    const { together: label, count, apart } = spec;
+    next += count;
+    if (label === undefined) continue;
+    for (const instance of instances.slice(next - count, next)) labeled.push({ label, instance });
+    if (apart !== undefined && count > 1)
+      compilation.report(
+        ["clusters", cluster, "instances", key, "together"],
+        '"together" puts all instances of the group on one host, which "apart" forbids; remove one of them',
+      );
+  }
+  for (const [name, same] of grouped(labeled, ({ label }) => label))
+    compilation.affinityGroups.push({ name, instances: same.map(({ instance }) => instance) });
 }
 
 /**

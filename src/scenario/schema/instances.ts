@@ -123,6 +123,10 @@ const settingsOn = (platform: Platform) =>
       "VM-host affinity: the permitted hosts or domains; with counts, the initial placement: `in: {esx-01: 2, esx-02: 1}`",
     ),
     apart: optional(place, "required anti-affinity: at most one instance per `host`, `rack`, `room`, ..."),
+    together: optional(
+      text,
+      "VM-VM affinity: all instances with the same label run on one host: `together: erp`",
+    ),
     spread: optional(
       spread,
       "preferred anti-affinity (topology spread): `spread: rack`, or `spread: {over: rack, skew: 1, strict: true}`",

@@ -190,6 +190,10 @@ export const POLICY_SETTINGS: PolicySettings = {
     needsHostThreads: does("a host must have at least as many CPU threads as an instance has vCPUs"),
     needsHostMemory: does("a host must have at least the memory of an instance, despite overcommitment"),
     claimsLocalDisk: does("the local disks of the instances on a host must fit into its disk"),
+    affinity: which(
+      ["moves-together", "ignored-on-restart", "one-at-a-time", "fixed-host"],
+      "how instances that must stay together migrate and restart",
+    ),
     maxPerHost: policy(count(), 1_000_000, "maximum number of instances on one host"),
     overhead: policy(size, "0B", "memory overhead per instance"),
     overheadPerCpu: policy(size, "0B", "additional memory overhead per vCPU"),

@@ -82,6 +82,11 @@ function translateGroup(draft: TranslationDraft, group: RawMap, source?: Platfor
     draft.note("dropped", "The reservations of VMs give way to the target's overcommit ratios.");
   if (group.apart ?? group.spread)
     draft.note("translated", "Anti-affinity rules stay as hard or soft as they are.");
+  const { affinity: policy } = draft.target.policies.placement ?? {};
+  if (group.together !== undefined && (policy?.value === "fixed-host" || policy?.value === "one-at-a-time")) {
+    draft.note("dropped", "Rules that keep VMs together are dropped, because they would block every drain.");
+    delete group.together;
+  }
   const affinity = [group.in ?? []].flat().filter((place) => !isMap(place));
   for (const key of ["reserved", "pool", "in"]) delete group[key];
   if (affinity.length > 0) group.in = affinity;

@@ -31,6 +31,7 @@ const SUFFIXES: Readonly<Record<AnyRefusal, readonly [singular: string, plural: 
   "memory full": ["lacks", "lack", "free memory"],
   "CPU full": ["lacks", "lack", "free CPU"],
   "NUMA nodes full": ["lacks", "lack", "room in a NUMA node"],
+  "affinity rule": ["cannot", "cannot", "run all VMs that must stay together"],
 };
 
 /** Returns a message suffix such as "lack memory". `resource` names the counted resource that is lacking. */

@@ -233,6 +233,7 @@ export class Maintenance implements Mechanism {
     const isWaiting = engine.queue.isPending(this.retryTimer + host);
     let isEmpty =
       this.deps.migrations.headingFor(host) === 0 && this.deps.migrations.fetchingFrom(host) === 0;
+    if (state.affinity !== undefined && !isWaiting) this.migrateAffinityGroups(host);
     let stuck = NONE;
     let instance = state.firstOn[host];
     while (instance >= 0) {
@@ -266,6 +267,14 @@ export class Maintenance implements Mechanism {
     if (outcome === "timed-out") drains.giveUp(node, goesAhead);
     if (goesAhead) this.beginWork(node);
     else this.release(node);
+  }
+
+  /** Moves the affinity groups on `host` before single instances can take the room that they need. */
+  private migrateAffinityGroups(host: number): void {
+    const { state } = this.context;
+    for (const instance of state.instancesOn(host))
+      if (state.isInAffinityGroup(instance) && state.phase[instance] === RUNNING && !this.isEvicted(instance))
+        this.migrate(instance);
   }
 
   /** Returns whether `instance` may be shut down now. A Kubernetes node must be drained first. */

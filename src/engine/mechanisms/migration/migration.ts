@@ -18,6 +18,8 @@ import type { Times } from "../../../kernel/times.ts";
 import { HOST_UP, RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Links } from "../links.ts";
+import { DEFAULT_PLACEMENT } from "../placement/options.ts";
+import type { Placement } from "../placement/placement.ts";
 import {
   COMPLETED,
   GUEST_LOST,
@@ -39,10 +41,13 @@ const COPYING = 3;
  */
 const FETCHING = 4;
 
+const NO_MEMBERS: readonly number[] = [];
+
 export class Migrations implements Mechanism, CopyListener {
   readonly hasUnfinishedWork = false;
   readonly switchovers: Switchovers;
   private readonly context: Context;
+  private readonly placement: Pick<Placement, "refusal">;
   private readonly preCopy: PreCopy;
   private readonly setUpTimer: number;
   /**
@@ -76,8 +81,9 @@ export class Migrations implements Mechanism, CopyListener {
   /** The undo log of the arrays that are indexed by instance. */
   private readonly journal: Journal;
 
-  constructor(context: Context, links: Links) {
+  constructor(context: Context, links: Links, placement: Pick<Placement, "refusal">) {
     this.context = context;
+    this.placement = placement;
     const { model, engine } = context;
     const { arrays } = engine;
     const instances = model.instances.length;
@@ -132,10 +138,21 @@ export class Migrations implements Mechanism, CopyListener {
 
   /**
    * Starts or queues the migration of a running instance, and immediately reserves capacity on `target`.
-   * Returns false if the migration is not possible.
+   * The other members of its affinity group follow it. Returns false if the migration is not possible.
    */
   request(instance: number, target: number, reason: MigrationReason): boolean {
     if (!this.isPossible(instance, target)) return false;
+    const { state } = this.context;
+    this.add(instance, target, reason);
+    for (const other of state.affinity?.membersOf(instance) ?? NO_MEMBERS) {
+      if (state.groupOf(other).eviction === "restart" || !this.isPossible(other, target)) continue;
+      if (this.placement.refusal(other, target, DEFAULT_PLACEMENT) === undefined)
+        this.add(other, target, reason);
+    }
+    return true;
+  }
+
+  private add(instance: number, target: number, reason: MigrationReason): void {
     const { state, engine } = this.context;
     state.reserveTarget(instance, target);
     this.journal.changing(instance);
@@ -148,7 +165,6 @@ export class Migrations implements Mechanism, CopyListener {
     // that could run.
     if (this.mayBegin(instance)) this.begin(instance);
     else this.enqueue(instance);
-    return true;
   }
 
   /** Returns whether `instance` has an active or queued migration. */

@@ -162,6 +162,7 @@ export class ManualRebalancing {
     for (let instance = state.firstOn[source]; instance !== NONE; instance = state.nextOn[instance]) {
       const { migratable, restartsElsewhere } = state.groupOf(instance);
       if (state.phase[instance] !== RUNNING || this.deps.migrations.isMigrating(instance)) continue;
+      if (state.isInAffinityGroup(instance)) continue;
       if (isLive !== (migratable && canMigrate) || !(isLive || restartsElsewhere)) continue;
       for (const target of byLoad) {
         if (this.loadOf(target) >= lowest) break;

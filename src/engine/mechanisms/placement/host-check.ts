@@ -12,6 +12,7 @@ import { fitsInto } from "../../state/capacity-index.ts";
 import type { RuleFilter } from "../../state/free-capacity.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
+import { companionsOf } from "./affinity-check.ts";
 import type { FailoverHosts } from "./failover-hosts.ts";
 import type { PlacementOptions } from "./options.ts";
 
@@ -20,6 +21,11 @@ const REFUSAL_OF_RULE: Readonly<Record<Rule["kind"], PlacementRefusal>> = {
   separate: "anti-affinity rule",
   spread: "spread rule",
 };
+
+export const IS_HARD: RuleFilter = ({ must }) => must;
+
+/** What one instance, or several together, need of a host's capacity. */
+type Claim = Pick<InstanceGroup, "reservedCpu" | "reservedMemory" | "localDisk">;
 
 export class HostCheck {
   private readonly context: Context;
@@ -37,6 +43,33 @@ export class HostCheck {
   refusal(
     instance: number,
     host: number,
+    options: PlacementOptions,
+    isEnforced?: RuleFilter,
+  ): PlacementRefusal | undefined {
+    const own = this.ownRefusal(instance, host, options, isEnforced);
+    if (own !== undefined || !this.context.state.isInAffinityGroup(instance)) return own;
+    return this.takesAffinityGroup(instance, host, options) ? undefined : "affinity rule";
+  }
+
+  private takesAffinityGroup(instance: number, host: number, options: PlacementOptions): boolean {
+    const { state } = this.context;
+    const companions = companionsOf(state, instance, host, options.isRestart);
+    if (companions === undefined) return false;
+    if (companions.some((other) => this.ownRefusal(other, host, options, IS_HARD) !== undefined))
+      return false;
+    const groups = [instance, ...companions].map((member) => state.groupOf(member));
+    const total = {
+      reservedCpu: sumBy(groups, ({ reservedCpu }) => reservedCpu),
+      reservedMemory: sumBy(groups, ({ reservedMemory }) => reservedMemory),
+      localDisk: sumBy(groups, ({ localDisk }) => localDisk) || undefined,
+    };
+    return !state.isFull(host, groups.length) && this.capacityRefusal(total, host) === undefined;
+  }
+
+  /** Like `refusal`, but without regard to the instance's affinity group. */
+  private ownRefusal(
+    instance: number,
+    host: number,
     { isRestart }: PlacementOptions,
     isEnforced?: RuleFilter,
   ): PlacementRefusal | undefined {
@@ -50,7 +83,9 @@ export class HostCheck {
     const group = state.groupOf(instance);
     const { cpuClass, size } = model.hosts[host];
     if (cpuClass < group.cpuClass) return "CPU generation";
-    return sizeRefusal(size, group.minimumHost) ?? this.capacityRefusal(group, host);
+    const refusal = sizeRefusal(size, group.minimumHost) ?? this.capacityRefusal(group, host);
+    if (refusal !== undefined) return refusal;
+    return state.numa === undefined || state.numa.fits(group, host) ? undefined : "NUMA nodes full";
   }
 
   /** Returns the first rule that passes `isEnforced` and keeps `instance` off `host`, or -1. */
@@ -75,16 +110,15 @@ export class HostCheck {
     return false;
   }
 
-  private capacityRefusal(group: InstanceGroup, host: number): PlacementRefusal | undefined {
+  private capacityRefusal(claim: Claim, host: number): PlacementRefusal | undefined {
     const { model, state } = this.context;
     const { cores, memory, disk } = model.hosts[host];
     if (state.isFull(host)) return "instance limit";
-    const { localDisk } = group;
+    const { localDisk } = claim;
     if (localDisk !== undefined && disk !== undefined && !fitsInto(disk - this.claimedDisk(host), localDisk))
       return "disk full";
-    if (!fitsInto(memory - state.reservedMemory[host], group.reservedMemory)) return "memory full";
-    if (!fitsInto(cores - state.reservedCpu[host], group.reservedCpu)) return "CPU full";
-    return state.numa === undefined || state.numa.fits(group, host) ? undefined : "NUMA nodes full";
+    if (!fitsInto(memory - state.reservedMemory[host], claim.reservedMemory)) return "memory full";
+    return fitsInto(cores - state.reservedCpu[host], claim.reservedCpu) ? undefined : "CPU full";
   }
 
   /** Returns the bytes of the local disks on `host`, including those that are being copied to it. */

@@ -13,7 +13,7 @@ import type { DisjointIndexes, RuleFilter } from "../../state/free-capacity.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import { FailoverHosts } from "./failover-hosts.ts";
-import { HostCheck } from "./host-check.ts";
+import { HostCheck, IS_HARD } from "./host-check.ts";
 import { DEFAULT_PLACEMENT, type PlacementOptions } from "./options.ts";
 import { Weighers } from "./weighers.ts";
 
@@ -27,7 +27,7 @@ export interface RefusedPlacement {
 export const ANY_HOST: HostFilter = () => true;
 
 const RULES_OF_STRENGTH: Readonly<Record<"must" | "should", RuleFilter>> = {
-  must: ({ must }) => must,
+  must: IS_HARD,
   should: ({ must }) => !must,
 };
 const IS_HARD_PIN: RuleFilter = ({ kind, must }) => must && kind === "pin";
@@ -67,6 +67,8 @@ export class Placement implements Mechanism {
   /** Returns the best qualifying host for `instance` among those that pass the filter `admits`, or -1. */
   choose(instance: number, options: PlacementOptions, admits: HostFilter): number {
     const group = this.begin(instance, options, admits);
+    const joined = options.isRestart ? NONE : this.hostOfAffinityGroup();
+    if (joined !== NONE) return joined;
     const isByWeight = this.context.model.clusters[group.cluster].placement.strategy === "weighers";
     const host = isByWeight ? this.highestWeighted(group) : this.mostFree(group);
     return host === NONE ? this.bestQuarantined(group) : host;
@@ -124,6 +126,17 @@ export class Placement implements Mechanism {
     this.options = options;
     this.admits = admits;
     return this.context.state.groupOf(instance);
+  }
+
+  /** Returns a qualifying host that already runs another member of the instance's affinity group, or -1. */
+  private hostOfAffinityGroup(): number {
+    const { state } = this.context;
+    const members = state.affinity?.membersOf(this.instance);
+    if (members === undefined) return NONE;
+    this.enforceSoftRules = false;
+    const hosts = members.map((member) => state.hostOf[member]);
+    const isOther = (host: number): boolean => host !== NONE && host !== state.hostOf[this.instance];
+    return hosts.find((host) => isOther(host) && state.isOpen(host) && this.accepts(host)) ?? NONE;
   }
 
   /**

@@ -241,11 +241,13 @@ export class ClusterBalance {
     );
   }
 
+  /** Load balancing leaves affinity groups alone, because it weighs the move of one instance at a time. */
   isMovable(instance: number): boolean {
     const { state } = this;
     return (
       state.phase[instance] === RUNNING &&
       state.groupOf(instance).migratable &&
+      !state.isInAffinityGroup(instance) &&
       !this.uses.migrations.isMigrating(instance)
     );
   }

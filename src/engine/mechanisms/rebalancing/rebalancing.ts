@@ -147,8 +147,8 @@ export class Rebalancing implements Mechanism {
   private repairRules(cluster: number): boolean {
     const { model, state } = this.context;
     const { broken } = state.rules;
-    if (broken.count === 0) return true;
-    let wereSatisfied = true;
+    let wereSatisfied = this.joinAffinityGroups(cluster);
+    if (broken.count === 0) return wereSatisfied;
     for (const must of [true, false]) {
       if (!must && !repairsSoftRules(model.clusters[cluster].rebalancing)) break;
       for (let rule = broken.next(0); rule !== NONE; rule = broken.next(rule + 1)) {
@@ -159,6 +159,22 @@ export class Rebalancing implements Mechanism {
       }
     }
     return wereSatisfied;
+  }
+
+  /** Brings together the affinity groups that restarts have separated. Returns true if none was separated. */
+  private joinAffinityGroups(cluster: number): boolean {
+    const { model, state } = this.context;
+    if (model.affinityGroups === undefined) return true;
+    const split = model.affinityGroups.filter(
+      ({ instances }) => state.clusterOf(instances[0]) === cluster && this.rules.isSplit(instances),
+    );
+    for (const { instances } of split)
+      for (const instance of instances) {
+        if (this.movesLeft <= 0 || !this.rules.isSplit(instances)) break;
+        const host = state.phase[instance] === RUNNING ? this.rules.hostJoining(instance) : NONE;
+        if (host !== NONE) this.request(cluster, instance, host, RULE);
+      }
+    return split.length === 0;
   }
 
   private repair(cluster: number, rule: number): void {

@@ -29,6 +29,19 @@ export class RuleRepair {
     return state.phase[instance] === RUNNING && state.rules.willBeTooManyAt(rule, state.hostOf[instance]);
   }
 
+  /** Returns whether the running members of an affinity group will be on several hosts. */
+  isSplit(members: readonly number[]): boolean {
+    const { phase, hostOf, targetOf } = this.context.state;
+    const running = members.filter((member) => phase[member] === RUNNING);
+    return new Set(running.map((member) => (targetOf[member] === NONE ? hostOf : targetOf)[member])).size > 1;
+  }
+
+  /** Returns another host for `instance` and the rest of its affinity group, or -1 if there is none. */
+  hostJoining(instance: number): number {
+    this.instance = instance;
+    return this.placement.choose(instance, DEFAULT_PLACEMENT, this.isOther);
+  }
+
   /** Returns another host on which `instance` would satisfy `rule`, or -1 if there is none. */
   hostObeying(rule: number, instance: number): number {
     this.instance = instance;

@@ -81,7 +81,7 @@ export class RestartShortages {
     this.kindOf = denseIds(
       model.instances.map(
         ({ group }, instance) =>
-          `${ofGroup[group]} ${items.subarray(start[instance], start[instance + 1]).join()}`,
+          `${ofGroup[group]} ${state.affinity?.groupOf[instance]} ${items.subarray(start[instance], start[instance + 1]).join()}`,
       ),
     );
     this.commonShortage = engine.arrays.uint8(model.clusters.length);

@@ -38,7 +38,7 @@ function setUp(
   const out: [number, number][] = [];
   const back: [number, number][] = [];
   const poweredOff: number[] = [];
-  const migrations = new Migrations(context, new Links(context));
+  const migrations = new Migrations(context, new Links(context), new Placement(context));
   const hosts = {
     takeOut(host: number) {
       expect(state.hostPhase[host]).toBe(HOST_UP);

@@ -18,7 +18,7 @@ import { type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 function setUp(tiny: TinyCluster, hosts: readonly number[]) {
   const tinySimulation = new TinySimulation(tinyModel(tiny));
   const links = new Links(tinySimulation.context);
-  const migrations = new Migrations(tinySimulation.context, links);
+  const migrations = new Migrations(tinySimulation.context, links, { refusal: () => undefined });
   tinySimulation.seal(hosts);
   return { simulation: tinySimulation, links, migrations, ended: tinySimulation.recorded.migrations };
 }

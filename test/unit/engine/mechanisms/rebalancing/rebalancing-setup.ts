@@ -14,7 +14,7 @@ export function rebalancing(tiny: TinyCluster, hosts: readonly number[]) {
   const simulation = new TinySimulation(tinyModel(tiny));
   const { context } = simulation;
   const demand = new Demand(context);
-  const migrations = new Migrations(context, new Links(context));
+  const migrations = new Migrations(context, new Links(context), new Placement(context));
   const controller = new Rebalancing(context, migrations, demand, new Placement(context), {
     evict: () => {
       throw new Error("These tests expect migrations, not restarts.");

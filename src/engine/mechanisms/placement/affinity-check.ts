@@ -1,0 +1,56 @@
+/** Decides where the members of an affinity group bind each other, by the policy `placement.affinity`. */
+import { NONE } from "../../../kernel/none.ts";
+import { migratesTogether } from "../../../model/policies/placement.ts";
+import type { Affinity } from "../../state/affinity.ts";
+import { RUNNING, STARTING } from "../../state/phases.ts";
+import type { ClusterState } from "../../state/state.ts";
+
+/**
+ * Returns the other members of the affinity group that must come to `host` with `instance`, or undefined if
+ * the group binds the instance to another host.
+ */
+export function companionsOf(
+  state: ClusterState,
+  instance: number,
+  host: number,
+  isRestart: boolean,
+): number[] | undefined {
+  const affinity = state.affinity as Affinity;
+  const { placement } = state.model.clusters[state.clusterOf(instance)];
+  if (isRestart && placement.affinity === "ignored-on-restart") return [];
+  const home = affinity.lastHostOf(instance);
+  if (placement.affinity === "fixed-host" && home !== NONE) return home === host ? [] : undefined;
+  const isMigration = !isRestart && state.phase[instance] === RUNNING;
+  const companions: number[] = [];
+  for (const other of affinity.membersOf(instance) ?? []) {
+    if (other === instance) continue;
+    const bound = migratesTogether(placement)
+      ? lastingHostOf(state, other, isMigration)
+      : presentHostOf(state, other);
+    if (bound !== NONE && bound !== host) return undefined;
+    const mayMove = state.phase[other] >= STARTING || state.hostOf[other] === NONE;
+    if (bound === NONE && mayMove && state.hostOf[other] !== host) companions.push(other);
+  }
+  // No platform checks at a restart whether the other members will fit too.
+  return isRestart ? [] : companions;
+}
+
+function presentHostOf(state: ClusterState, member: number): number {
+  return state.phase[member] >= STARTING ? state.hostOf[member] : NONE;
+}
+
+/**
+ * Returns the host on which `member` will stay or arrive, or -1 if it can follow another member.
+ * `isMigration` is true if that other member migrates, which takes the running members along.
+ */
+function lastingHostOf(state: ClusterState, member: number, isMigration: boolean): number {
+  if (state.targetOf[member] !== NONE) return state.targetOf[member];
+  const host = presentHostOf(state, member);
+  if (host === NONE) return NONE;
+  const { migratable, eviction, restartsElsewhere } = state.groupOf(member);
+  const isDraining = state.draining[host] > 0;
+  if (!isMigration) return isDraining ? NONE : host;
+  const isEvicted = eviction === "restart" || (eviction === "migrate-if-possible" && !migratable);
+  const follows = isEvicted ? isDraining && restartsElsewhere : migratable && state.phase[member] === RUNNING;
+  return follows ? NONE : host;
+}
