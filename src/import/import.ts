@@ -17,6 +17,7 @@ import type { InventoryCluster } from "./inventory.ts";
 import { joinCeph } from "./join/ceph.ts";
 import { joinFaultDomains } from "./join/fault-domains.ts";
 import { fillGaps } from "./join/gaps.ts";
+import { completeMemoryUse } from "./join/memory-use.ts";
 import { joinNodes } from "./join/nodes.ts";
 import { joinPlaces, notePartialPlaces } from "./join/places.ts";
 import { joinStretchedStorage } from "./join/stretched-storage.ts";
@@ -119,6 +120,7 @@ export async function readInventory(
   joinCeph(inventory);
   for (const cluster of inventory.clusters) recordWidths(cluster, inventory);
   fillGaps(inventory);
+  for (const cluster of inventory.clusters) completeMemoryUse(cluster);
   if (inventory.clusters.length === 0) {
     const what =
       inventory.places.length > 0 ? "the files contain only host locations" : "the files list no hosts";

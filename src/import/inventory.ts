@@ -98,6 +98,8 @@ export interface ClusterFacts {
   readonly datastores: InventoryDatastore[];
   /** True if the exports say which hosts hold the copies of the data, so that `reserves` covers them. */
   areCopiesLocated?: boolean;
+  /** True if the exports of vSphere or Proxmox VE measure the memory use of all hosts or of all VMs. */
+  isMemoryUseKnown?: boolean;
   /** True if OpenStack servers that do not run hold resources on its hosts. */
   hasStoppedServers?: boolean;
   /** A cache of the limits that each test of the hosts has produced, by the key of the test. */
@@ -268,7 +270,7 @@ export interface Vm {
   /** The number of cores that the VM keeps busy. */
   readonly busy?: number;
   /** The bytes of its memory that the VM has touched. */
-  readonly usedMemory?: number;
+  usedMemory?: number;
   /** The cores and the memory that are reserved for the VM. */
   readonly reserved?: { readonly cpu: number; readonly memory: number };
   /**

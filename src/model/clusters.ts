@@ -52,6 +52,8 @@ export interface Cluster {
   readonly admission: AdmissionPolicy;
   readonly migration: MigrationPolicy;
   readonly placement: PlacementPolicy;
+  /** The share of a host's memory up to which a drain may fill it with memory that guests really use. */
+  readonly usedMemoryLimit?: number;
   readonly rebalancing: RebalancingPolicy;
   readonly maintenance: MaintenancePolicy;
   readonly proactive: ProactivePolicy;

@@ -14,6 +14,7 @@ export const PLACEMENT_REFUSALS = [
   "instance limit",
   "disk full",
   "memory full",
+  "memory in use",
   "CPU full",
   "NUMA nodes full",
   "affinity rule",

@@ -24,16 +24,18 @@ interface Claims {
   readonly ofVm: (
     vm: Vm,
     modeled: InstanceGroup,
-  ) => Partial<Pick<InstanceGroup, "reservedCpu" | "reservedMemory">>;
+  ) => Partial<Pick<InstanceGroup, "reservedCpu" | "reservedMemory" | "usedMemory">>;
+  /** See `Cluster.usedMemoryLimit`. */
+  readonly usedMemoryLimit?: number;
 }
 
 interface Capacity {
   readonly cautious: Claims;
   /**
-   * The largest capacity that is consistent with the exports. `unless` is the clause that states the
-   * condition under which it applies.
+   * The larger capacities that are consistent with the exports, in ascending order. `unless` is the clause
+   * that states the condition under which one applies.
    */
-  readonly lenient?: Claims & { readonly unless: string };
+  readonly lenient?: readonly (Claims & { readonly unless: string })[];
   /**
    * The description of a host without room, as the words after "is", such as "too full by real memory use".
    */
@@ -50,34 +52,38 @@ const NOVA_RATIOS = { cpu: 4, memory: 1 };
 const AS_IN_ESTATE: Claims = { ofHost: () => ({}), ofVm: () => ({}) };
 
 /**
- * Applies the cautious estimate of a cluster's capacity to the draft, and records the lenient one, if any, as
- * an assumption that can be lifted. Returns the wording for a full host.
+ * Applies the cautious estimate of a cluster's capacity to the draft, and records the lenient ones as
+ * assumptions that can be lifted. Returns the wording for a full host.
  */
 export function addCapacity(draft: SiteDraft, cluster: ClusterDraft): Pick<Capacity, "whyFull"> {
   const capacity = capacityOf(draft.model, cluster);
   if (capacity === undefined) return {};
-  const { cautious, lenient, whyFull } = capacity;
+  const { cautious, lenient = [], whyFull } = capacity;
   const changesOf = claimChanges(draft.model, cluster);
-  const lifted = lenient && changesOf(lenient);
+  for (const { unless, ...claims } of lenient) {
+    const lifted = changesOf(claims);
+    draft.assumptions.push({ check: "capacity", unless, lift: (site) => withClaims(site, lifted) });
+  }
   const { hosts, groups } = changesOf(cautious);
   for (const [index, host] of hosts) draft.model.hosts[index] = host;
   for (const [index, group] of groups) draft.model.groups[index] = group;
-  if (lenient && lifted)
-    draft.assumptions.push({
-      check: "capacity",
-      unless: lenient.unless,
-      lift: (site) => withClaims(site, lifted),
-    });
   return { whyFull };
 }
 
 interface ClaimChanges {
+  readonly cluster: number;
+  readonly usedMemoryLimit: number | undefined;
   readonly hosts: ReadonlyMap<number, Host>;
   readonly groups: ReadonlyMap<number, InstanceGroup>;
 }
 
-function claimChanges(model: Model, { hosts, instances }: ClusterDraft): (claims: Claims) => ClaimChanges {
-  return ({ ofHost, ofVm }) => ({
+function claimChanges(
+  model: Model,
+  { hosts, instances, index: cluster }: ClusterDraft,
+): (claims: Claims) => ClaimChanges {
+  return ({ ofHost, ofVm, usedMemoryLimit }) => ({
+    cluster,
+    usedMemoryLimit,
     hosts: new Map(
       [...hosts].map(([host, index]) => {
         const changed = { ...model.hosts[index], ...ofHost(host, model.hosts[index]) };
@@ -107,10 +113,12 @@ function withClaims(site: LiveSite, changes: ClaimChanges): LiveSite {
     return { ...host, cores, memory, stopped };
   });
   const groups = site.model.groups.map((group, index) => {
-    const { reservedCpu, reservedMemory } = changes.groups.get(index) ?? group;
-    return { ...group, reservedCpu, reservedMemory };
+    const { reservedCpu, reservedMemory, usedMemory } = changes.groups.get(index) ?? group;
+    return { ...group, reservedCpu, reservedMemory, usedMemory };
   });
-  return { ...site, model: { ...site.model, hosts, groups } };
+  const { cluster, usedMemoryLimit } = changes;
+  const clusters = site.model.clusters.with(cluster, { ...site.model.clusters[cluster], usedMemoryLimit });
+  return { ...site, model: { ...site.model, hosts, groups, clusters } };
 }
 
 function capacityOf(model: Model, cluster: ClusterDraft): Capacity | undefined {
@@ -124,30 +132,34 @@ function capacityOf(model: Model, cluster: ClusterDraft): Capacity | undefined {
  * Returns the capacity of a vSphere or Proxmox VE cluster. These platforms overcommit memory without a limit,
  * so a VM fits on a host that has room for the memory that the VM really uses.
  */
-function byMemoryUse({ source: { hosts, vms, facts } }: ClusterDraft): Capacity {
-  const usable = hosts.filter(({ state }) => state === undefined);
-  const isMeasured =
-    usable.every(({ usedMemory }) => usedMemory !== undefined) ||
-    vms.every(({ usedMemory }) => usedMemory !== undefined);
+function byMemoryUse({ source: { vms, facts } }: ClusterDraft): Capacity {
   const vmsOn = new Map(grouped(vms, ({ host }) => host));
-  const useOf = new Map([...vmsOn].flatMap(([host, own]) => memoryUses(host, own)));
   // A host also holds its own overhead, and any VMs that the exports omit.
   const otherUse = (host: InventoryHost, modeled: Host): number =>
     host.usedMemory === undefined
       ? (host.memory ?? 0) - modeled.memory
-      : Math.max(0, host.usedMemory - sumBy(vmsOn.get(host) ?? [], (vm) => useOf.get(vm)));
+      : Math.max(0, host.usedMemory - sumBy(vmsOn.get(host) ?? [], (vm) => vm.usedMemory));
   const upTo = (share: number): Claims => ({
     ofHost: (host, modeled) => ({ memory: share * (host.memory ?? 0) - otherUse(host, modeled) }),
-    ofVm: (vm, { reservedMemory }) => ({ reservedMemory: Math.max(reservedMemory, useOf.get(vm) ?? 0) }),
+    ofVm: ({ usedMemory = 0 }, { reservedMemory }) => ({
+      reservedMemory: Math.max(reservedMemory, usedMemory),
+    }),
   });
   const hasReservations = vms.some(
-    (vm) => vm.reserved?.cpu || (vm.reserved?.memory ?? 0) > (useOf.get(vm) ?? 0),
+    ({ reserved, usedMemory = 0 }) => reserved?.cpu || (reserved?.memory ?? 0) > usedMemory,
   );
-  if (isMeasured) {
-    const unless = `a host may use more than ${100 * SAFE_USE} % of its memory`;
+  if (facts.isMemoryUseKnown) {
+    const asInEstate: Claims = {
+      ofHost: upTo(1).ofHost,
+      ofVm: ({ usedMemory = 0 }, { memory }) => ({ usedMemory: usedMemory / memory }),
+      usedMemoryLimit: 1,
+    };
     return {
       cautious: upTo(SAFE_USE),
-      lenient: { ...upTo(1), unless },
+      lenient: [
+        { ...upTo(1), unless: `a host may use more than ${100 * SAFE_USE} % of its memory` },
+        { ...asInEstate, unless: "HA overcommits the memory of a host, whose VMs then swap" },
+      ],
       whyFull: `too full by ${hasReservations ? "reservations or " : ""}real memory use`,
     };
   }
@@ -155,21 +167,9 @@ function byMemoryUse({ source: { hosts, vms, facts } }: ClusterDraft): Capacity 
   const unless = "the VMs use less memory than they have, and the exports do not give their real use";
   return {
     cautious: upTo(1),
-    lenient: { ...AS_IN_ESTATE, unless },
+    lenient: [{ ...AS_IN_ESTATE, unless }],
     whyFull: hasReservations ? "too full by reservations or memory" : undefined,
   };
-}
-
-/**
- * Returns the memory use of each VM. VMs without a measurement share the rest of their host's measured use in
- * proportion to their sizes. If that rest is unknown or not positive, they are assumed to use all their
- * memory.
- */
-function memoryUses(host: InventoryHost | undefined, vms: readonly Vm[]): [Vm, number][] {
-  const rest = (host?.usedMemory ?? Infinity) - sumBy(vms, ({ usedMemory }) => usedMemory);
-  const unmeasured = sumBy(vms, ({ memory, usedMemory }) => (usedMemory === undefined ? memory : 0));
-  const share = rest > 0 ? Math.min(1, rest / unmeasured) : 1;
-  return vms.map((vm) => [vm, vm.usedMemory ?? share * (vm.memory ?? 0)]);
 }
 
 /**
@@ -202,10 +202,12 @@ function byAllocationRatios(model: Model, { source, hosts }: ClusterDraft): Capa
   const assumed = `${Number(cpu.toFixed(1))} for vCPUs${isOvercommitted ? ` and ${Number(memory.toFixed(2))} for memory` : ""}`;
   return {
     cautious: at({ cpu, memory }),
-    lenient: {
-      ...at({ cpu: Infinity, memory: isOvercommitted ? Infinity : memory }),
-      unless: `Nova's allocation ratio is higher than the assumed ${assumed}`,
-    },
+    lenient: [
+      {
+        ...at({ cpu: Infinity, memory: isOvercommitted ? Infinity : memory }),
+        unless: `Nova's allocation ratio is higher than the assumed ${assumed}`,
+      },
+    ],
     whyFull: `too full${isOvercommitted ? "" : " if memory is not overcommitted"}${source.facts.hasStoppedServers ? " (stopped servers count)" : ""}`,
   };
 }
@@ -233,5 +235,5 @@ function byRequests(model: Model, { source, index }: ClusterDraft): Capacity {
     return { cores: Math.min(cores, modeled.cores), memory: Math.min(memory, modeled.memory) };
   };
   const unless = "the other pods of those nodes, which the exports omit, request less than is assumed";
-  return { cautious: { ...exact, ofHost }, lenient: { ...exact, unless } };
+  return { cautious: { ...exact, ofHost }, lenient: [{ ...exact, unless }] };
 }

@@ -63,14 +63,17 @@ export function overcommitSettingsOf(
       RELAXATION_FACTORS[cluster.relaxations];
     return limit === usual ? [] : [[kind, Number.isFinite(limit) ? roundToThreeDigits(limit) : "unlimited"]];
   });
+  const limitsUse = cluster.facts.isMemoryUseKnown && cluster.vms.length > 0 && !context.keepsLiveState;
   const overcommit: ClusterSetting = [
     "overcommit",
-    Object.fromEntries(raised),
-    "assumed, because the running VMs exceed the platform's default limit",
+    { ...Object.fromEntries(raised), used: limitsUse ? 1 : undefined },
+    raised.length > 0
+      ? "assumed, because the running VMs exceed the platform's default limit"
+      : "assumed: no drain makes a host swap",
   ];
   return [
     ...spareOf(cluster),
-    ...(raised.length === 0 ? [] : [overcommit]),
+    ...(raised.length > 0 || limitsUse ? [overcommit] : []),
     ...activeMemoryOf(cluster, overcommitRatio(cluster, hosts, instances, "memory")),
   ];
 }

@@ -259,6 +259,7 @@ function addCluster(compilation: Compilation, name: string, spec: ClusterSpec): 
     pools: Object.keys(spec.pools ?? {}).map((pool) => ({ name: pool })),
     management: services.indexOf(management),
     ...policies,
+    ...(spec.overcommit.used !== undefined && { usedMemoryLimit: spec.overcommit.used }),
     ...(spec.overload !== "none" && { overload: spec.overload }),
     isResponseMeasured: isResponseMeasured(spec),
     assumedResponse: ASSUMED_RESPONSE,

@@ -121,6 +121,10 @@ const keysOn = (platform: Platform) => ({
     map({
       cpu: setting(factor, "vCPUs per core"),
       memory: setting(factor, "ratio of instance memory to host memory"),
+      used: optional(
+        number(0.01),
+        "ratio of `usedMemory` to host memory beyond which a drain does not fill a host: `overcommit: {used: 1}`; restarts ignore it",
+      ),
     }),
     "maximum overcommit ratios: `overcommit: {cpu: 4, memory: 1}`",
   ),
@@ -177,7 +181,7 @@ const clusterOn = (platform: Platform) => map(keysOn(platform));
 /** Fixed values for the cluster keys that apply only to VMs, which a Kubernetes cluster cannot set. */
 const WITHOUT_VMS = {
   spare: 0,
-  overcommit: { cpu: 1, memory: 1 },
+  overcommit: { cpu: 1, memory: 1, used: undefined },
   eviction: "restart",
   demand: { mean: 0, daily: 0, peak: 0, noise: 0, correlation: 0 },
   activeMemory: 1,

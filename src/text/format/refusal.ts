@@ -29,6 +29,7 @@ const SUFFIXES: Readonly<Record<AnyRefusal, readonly [singular: string, plural: 
   "instance limit": ["is", "are", "at the limit on instances"],
   "disk full": ["lacks", "lack", "free space on local disks"],
   "memory full": ["lacks", "lack", "free memory"],
+  "memory in use": ["lacks", "lack", "room for the memory that the VM uses"],
   "CPU full": ["lacks", "lack", "free CPU"],
   "NUMA nodes full": ["lacks", "lack", "room in a NUMA node"],
   "affinity rule": ["cannot", "cannot", "run all VMs that must stay together"],

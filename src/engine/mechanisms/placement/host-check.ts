@@ -27,6 +27,9 @@ export const IS_HARD: RuleFilter = ({ must }) => must;
 /** What one instance, or several together, need of a host's capacity. */
 type Claim = Pick<InstanceGroup, "reservedCpu" | "reservedMemory" | "localDisk">;
 
+const localDiskOf = ({ localDisk }: InstanceGroup): number | undefined => localDisk;
+const usedBytesOf = ({ memory, usedMemory = 1 }: InstanceGroup): number => memory * usedMemory;
+
 export class HostCheck {
   private readonly context: Context;
   private readonly failoverHosts: FailoverHosts;
@@ -61,9 +64,10 @@ export class HostCheck {
     const total = {
       reservedCpu: sumBy(groups, ({ reservedCpu }) => reservedCpu),
       reservedMemory: sumBy(groups, ({ reservedMemory }) => reservedMemory),
-      localDisk: sumBy(groups, ({ localDisk }) => localDisk) || undefined,
+      localDisk: sumBy(groups, localDiskOf) || undefined,
     };
-    return !state.isFull(host, groups.length) && this.capacityRefusal(total, host) === undefined;
+    if (state.isFull(host, groups.length) || this.capacityRefusal(total, host) !== undefined) return false;
+    return options.isRestart || !this.exceedsUsedMemory(instance, host, companions);
   }
 
   /** Like `refusal`, but without regard to the instance's affinity group. */
@@ -85,6 +89,7 @@ export class HostCheck {
     if (cpuClass < group.cpuClass) return "CPU generation";
     const refusal = sizeRefusal(size, group.minimumHost) ?? this.capacityRefusal(group, host);
     if (refusal !== undefined) return refusal;
+    if (isMigration && this.exceedsUsedMemory(instance, host)) return "memory in use";
     return state.numa === undefined || state.numa.fits(group, host) ? undefined : "NUMA nodes full";
   }
 
@@ -115,16 +120,31 @@ export class HostCheck {
     const { cores, memory, disk } = model.hosts[host];
     if (state.isFull(host)) return "instance limit";
     const { localDisk } = claim;
-    if (localDisk !== undefined && disk !== undefined && !fitsInto(disk - this.claimedDisk(host), localDisk))
+    if (
+      localDisk !== undefined &&
+      disk !== undefined &&
+      !fitsInto(disk - this.totalOn(host, localDiskOf), localDisk)
+    )
       return "disk full";
     if (!fitsInto(memory - state.reservedMemory[host], claim.reservedMemory)) return "memory full";
     return fitsInto(cores - state.reservedCpu[host], claim.reservedCpu) ? undefined : "CPU full";
   }
 
-  /** Returns the bytes of the local disks on `host`, including those that are being copied to it. */
-  private claimedDisk(host: number): number {
+  /** Returns whether a drain would fill `host` beyond its limit with `instance` and its `companions`. */
+  private exceedsUsedMemory(instance: number, host: number, companions?: readonly number[]): boolean {
+    const { model, state } = this.context;
+    const { usedMemoryLimit } = model.clusters[model.hosts[host].cluster];
+    const source = state.hostOf[instance];
+    if (usedMemoryLimit === undefined || source === NONE || state.isOpen(source)) return false;
+    const used = this.totalOn(host, usedBytesOf);
+    const added = sumBy([instance, ...(companions ?? [])], (each) => usedBytesOf(state.groupOf(each)));
+    return !fitsInto(usedMemoryLimit * model.hosts[host].memory - used, added);
+  }
+
+  /** Sums `amount` over the instances on `host`, including those that are migrating to it. */
+  private totalOn(host: number, amount: (group: InstanceGroup) => number | undefined): number {
     const { state } = this.context;
     const instances = [...state.instancesOn(host), ...state.arriving.toArray(host)];
-    return sumBy(instances, (instance) => state.groupOf(instance).localDisk);
+    return sumBy(instances, (instance) => amount(state.groupOf(instance)));
   }
 }
