@@ -110,6 +110,7 @@ export const proxmox: Platform = {
         ),
         whenSilent: sourced("fence", `${DOCS}: an unreachable node is reset by its watchdog`),
         restartOnReturn: sourced(true, `${DOCS}: a service starts when its node is back and has quorum`),
+        returnsAfterMaintenance: sourced(true, `${MANAGER} select_service_node: maintenance_node`),
         selfFenceAfter: sourced("60s", `${DOCS}: the watchdog fires after 60 s without quorum`),
       },
     },

@@ -174,6 +174,8 @@ export interface RecoveryPolicy {
   readonly storageLossAfter: Distribution;
   /** Whether instances that were restarted elsewhere migrate back when their host returns. */
   readonly returnsHome: boolean;
+  /** Whether the instances with HA that a drain has migrated move back when the maintenance ends. */
+  readonly returnsAfterMaintenance?: boolean;
 }
 
 /**

@@ -171,6 +171,7 @@ export const POLICY_SETTINGS: PolicySettings = {
     ),
     storageLossAfter: takes("time from storage loss to the restart on another host"),
     returnsHome: does("failback: instances migrate back when their original host recovers"),
+    returnsAfterMaintenance: does("instances migrate back when the maintenance of their host ends"),
   },
   admission: {
     policy: which(

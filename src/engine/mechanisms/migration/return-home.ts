@@ -2,7 +2,7 @@
  * Migrates displaced instances back to their home host, as Nutanix AHV does (policy `returnsHome`). An
  * instance's home is its initial host, or the last host that rebalancing or a placement rule moved it to. A
  * failure, a failure warning or maintenance can displace the instance. It returns once its home is available
- * and has capacity.
+ * and has capacity. With `returnsAfterMaintenance` alone, as on Proxmox VE, a restart gives it a new home.
  *
  * When capacity becomes free, the return migrations are requested from a zero-delay timer. This lets restarts
  * of failed instances claim the capacity first.
@@ -61,7 +61,7 @@ export class ReturnHome implements Mechanism {
   instanceRunning(instance: number): void {
     if (!this.returnsHome(instance)) return;
     const { state } = this.context;
-    if (this.home[instance] === NONE) {
+    if (this.home[instance] === NONE || !this.returnsAfterFailure(instance)) {
       this.journal.changing(instance);
       this.home[instance] = state.hostOf[instance];
     }
@@ -94,6 +94,13 @@ export class ReturnHome implements Mechanism {
   }
 
   private returnsHome(instance: number): boolean {
+    const { model, state } = this.context;
+    const { cluster, recovery: own } = state.groupOf(instance);
+    const { returnsHome, returnsAfterMaintenance = false } = model.clusters[cluster].recovery;
+    return returnsHome || (returnsAfterMaintenance && own === undefined);
+  }
+
+  private returnsAfterFailure(instance: number): boolean {
     const { model, state } = this.context;
     return model.clusters[state.clusterOf(instance)].recovery.returnsHome;
   }

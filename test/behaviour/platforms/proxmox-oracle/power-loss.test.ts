@@ -44,7 +44,6 @@ describe(`power loss (${UPSTREAM})`, () => {
     const [first, ...later] = result.all("migration");
     expect(first).toMatchObject({ instance: "vm-2", host: node(2) });
     expectNear(first.time - FAULT, 20, 1);
-    // Difference: upstream migrates the guest back when the maintenance ends.
-    expect(later).toEqual([]);
+    expect(later).toMatchObject([{ instance: "vm-2", host: node(3) }]);
   });
 });
