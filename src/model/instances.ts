@@ -142,6 +142,8 @@ export interface Instance {
    */
   readonly beginsOn?: readonly number[];
   readonly variant?: ReplicaVariant;
+  /** The priority of each host that the HA rule of a Proxmox VE guest lists. Only a real site has these. */
+  readonly hostPriorities?: ReadonlyMap<number, number>;
 }
 
 /**

@@ -18,6 +18,7 @@ export const PLACEMENT_REFUSALS = [
   "CPU full",
   "NUMA nodes full",
   "affinity rule",
+  "not chosen",
 ] as const;
 export type PlacementRefusal = (typeof PLACEMENT_REFUSALS)[number];
 

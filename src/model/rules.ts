@@ -24,6 +24,8 @@ export interface Rule {
   readonly maxSkew?: number;
   /** For a "separate" rule, how many instances may share a place. The default is 1. */
   readonly mostPerPlace?: number;
+  /** For a "pin" rule, true if it stands for missing hardware or storage, of which HA does not know. */
+  readonly isUnknownToHa?: boolean;
   /** For a "separate" rule, true if a migrating instance also excludes itself from its present place. */
   readonly countsOldPod?: boolean;
 }

@@ -2,6 +2,7 @@
  * Simulates questions or the steps of a roll with several seeds. Where the exports lack information, it
  * simulates both the worse (cautious) and the better (lenient) case.
  */
+import type { Cluster } from "../../model/clusters.ts";
 import { withoutAssumedHarms } from "./assumptions.ts";
 import { BARE_PODS_CHECK } from "./blockers.ts";
 import { combinedOutcome, findingKey, type Outcome } from "./combine.ts";
@@ -52,7 +53,9 @@ export function outcomesOf(
   questions: readonly WhatIfQuestion[],
   plan: SimulationPlan,
 ): Outcomes {
-  const actual = settled(site, questions, plan);
+  const actual = withOlderHa(site, settled(site, questions, plan), (older) =>
+    simulated(older, questions, { ...plan, onProgress: undefined }),
+  );
   const held = [...actual.keys()].filter((i) =>
     actual[i].findings.some(({ kind, checks }) => kind === "blocked" && checks?.includes(BARE_PODS_CHECK)),
   );
@@ -84,6 +87,37 @@ function withHidden(actual: Outcome, forced: Outcome | undefined): Outcome {
     findings: [...actual.findings, ...hidden.map((finding) => ({ ...finding, after_force: true as const }))],
     gaps: [...actual.gaps, ...(forced?.gaps ?? [])],
   };
+}
+
+/**
+ * Adds the unsuitable choices that Proxmox VE's HA would make before its release 5.1.2, when it counted only
+ * guests with HA. No export shows the release.
+ */
+function withOlderHa(
+  site: LiveSite,
+  outcomes: Outcome[],
+  simulate: (site: LiveSite) => Outcome[],
+): Outcome[] {
+  const { clusters, groups, instances } = site.model;
+  const differs = ({ recovery, instances: guests }: Cluster): boolean =>
+    recovery.choosesHost === "fewest-guests" &&
+    guests.some((guest) => groups[instances[guest].group].recovery);
+  if (!clusters.some(differs)) return outcomes;
+  const older = clusters.map(
+    (cluster): Cluster =>
+      differs(cluster)
+        ? { ...cluster, recovery: { ...cluster.recovery, choosesHost: "fewest-ha-guests" } }
+        : cluster,
+  );
+  const others = simulate({ ...site, model: { ...site.model, clusters: older } });
+  return outcomes.map((outcome, i) => {
+    const added = others.at(i)?.gaps.filter(({ isHaChoice }) => isHaChoice) ?? [];
+    if (added.length === 0) return outcome;
+    const drains = outcome.drains.map((drain, n) =>
+      drain.finishes && others[i].drains[n].undecided ? others[i].drains[n] : drain,
+    );
+    return { ...outcome, drains, gaps: [...outcome.gaps, ...added] };
+  });
 }
 
 function settled(site: LiveSite, questions: readonly WhatIfQuestion[], plan: SimulationPlan): Outcome[] {

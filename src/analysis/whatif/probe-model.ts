@@ -101,6 +101,7 @@ function rulesOfLimits({ model, limits }: LiveSite): Rule[] {
       name: `${check} ${i}`,
       kind: "pin",
       must: true,
+      isUnknownToHa: true,
       instances,
       placeOfHost,
       places: placeOfHost.length,

@@ -190,7 +190,7 @@ export class SiteProbe {
     const gaps = [
       ...relevant.filter(({ isRemark }) => !isRemark),
       ...reserves.gaps,
-      ...haChoiceGaps(this.#site, new Set([...lost.drained, ...lost.failed])),
+      ...haChoiceGaps(probe),
       ...sharedCapacityGaps(probe, freeBefore),
       ...datastoreGaps(question.failures),
     ];

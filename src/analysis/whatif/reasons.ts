@@ -142,7 +142,7 @@ function whyNotTogether(
 }
 
 /** Words the engine's reason with the names and the checks of the exports. */
-function wordedRefusal(
+export function wordedRefusal(
   { site, simulation }: ProbeState,
   vm: number,
   host: number,

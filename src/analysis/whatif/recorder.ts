@@ -5,6 +5,7 @@ import type { Context } from "../../engine/mechanisms/context.ts";
 import { Listener } from "../../engine/mechanisms/dispatcher.ts";
 import { type PodTable, replicaOf } from "../../engine/mechanisms/kubernetes/pod-table.ts";
 import { NONE } from "../../kernel/none.ts";
+import type { PlacementRefusal } from "../../model/placement-refusals.ts";
 
 export class QuestionRecorder extends Listener {
   /**
@@ -37,6 +38,8 @@ export class QuestionRecorder extends Listener {
   awaited = NONE;
   /** The latest reason why the drain of each host had to wait. */
   readonly obstacles = new Map<number, Obstacle>();
+  /** For each guest, the first node that HA would choose although the node refuses the guest. */
+  readonly refusedChoices = new Map<number, { host: number; reason: PlacementRefusal | undefined }>();
   private readonly context: Context;
   private readonly pods: PodTable | undefined;
   /** For each group of pods, all groups of its workload. Only a Job has more than one. */
@@ -73,6 +76,7 @@ export class QuestionRecorder extends Listener {
     this.stalled.clear();
     this.drained.clear();
     this.obstacles.clear();
+    this.refusedChoices.clear();
   }
 
   override partChanged(part: number, up: boolean): void {
@@ -120,6 +124,10 @@ export class QuestionRecorder extends Listener {
 
   override hostTakenOut(host: number): void {
     if (!this.drained.has(host)) this.drainEnded(host);
+  }
+
+  override haChoiceRefused(instance: number, host: number, reason: PlacementRefusal | undefined): void {
+    if (!this.refusedChoices.has(instance)) this.refusedChoices.set(instance, { host, reason });
   }
 
   override drainBlocked(host: number, obstacle: Obstacle): void {

@@ -97,15 +97,6 @@ export interface SiteInstance {
   readonly whyManual?: string;
   /** What binds the VM to some hosts, such as "the rule licenses". */
   readonly rules?: readonly string[];
-  readonly haResource?: HaResource;
-}
-
-/** A guest that the HA manager of Proxmox VE moves and restarts. */
-export interface HaResource {
-  /** Such as vm:100. */
-  readonly id: string;
-  /** The priority of each host that its node affinity lists. */
-  readonly priorities?: ReadonlyMap<number, number>;
 }
 
 export interface SiteHost {
@@ -214,6 +205,8 @@ export interface SiteGap extends GapComponents {
   readonly subject?: string;
   /** True if the gap cannot change the verdict, and is only listed as a finding of the kind "noted". */
   readonly isRemark?: boolean;
+  /** True if the gap is about an unsuitable node that Proxmox VE's HA may choose. */
+  readonly isHaChoice?: boolean;
   /** The harm that the gap makes possible, if it stands for an assumption. */
   readonly harm?: WhatIfFinding;
 }

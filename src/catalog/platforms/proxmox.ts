@@ -62,9 +62,9 @@ export const proxmox: Platform = {
       restartOnReturn: sourced(false, ONBOOT),
     },
     placement: {
-      strategy: sourced(
+      strategy: assumed(
         "most-free",
-        `${DOCS}: selects the node with the fewest services, modeled as the node with the most free capacity`,
+        "administrators put a new guest on the node with the most free capacity",
       ),
       affinity: sourced("moves-together", `${MANAGER} queue_resource_motion and select_service_node`),
       needsHostThreads: sourced(
@@ -112,6 +112,16 @@ export const proxmox: Platform = {
         restartOnReturn: sourced(true, `${DOCS}: a service starts when its node is back and has quorum`),
         returnsAfterMaintenance: sourced(true, `${MANAGER} select_service_node: maintenance_node`),
         selfFenceAfter: sourced("60s", `${DOCS}: the watchdog fires after 60 s without quorum`),
+      },
+      settings: {
+        crs: option(
+          sourced("basic", `${DOCS}, Cluster Resource Scheduling; since 5.1.2, guests without HA count too`),
+          "HA's scheduler: basic takes the node with the fewest guests, and static the one with the most free capacity",
+          (mode: string) => ({
+            recovery: { choosesHost: mode === "basic" ? "fewest-guests" : "by-placement" },
+          }),
+          ["basic", "static"],
+        ),
       },
     },
     none: noRecovery(ONBOOT),

@@ -7,6 +7,7 @@
 
 import type { StorageHostChange } from "../../model/datastores.ts";
 import type { Effect } from "../../model/effects.ts";
+import type { PlacementRefusal } from "../../model/placement-refusals.ts";
 import type { WithheldBy } from "../../model/policies/recovery.ts";
 import type { SilentVoter } from "../../model/quorums.ts";
 import type { TimelineEvent } from "../timeline/table.ts";
@@ -229,6 +230,8 @@ export class Events extends SiteEvents {
    * No host can currently start an instance. This state lasts until `instanceStarting` or `instanceRunning`.
    */
   instanceStranded(_instance: number): void {}
+  /** At a real site, HA would choose a host that refuses the instance, or no host (-1). */
+  haChoiceRefused(_instance: number, _host: number, _reason: PlacementRefusal | undefined): void {}
   /** Responders have been notified that an instance needs a manual start. */
   operatorCalled(_instance: number): void {}
   /** An instance is being powered on at a host. */

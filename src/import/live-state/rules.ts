@@ -41,11 +41,8 @@ function describeHostRule(
   const ranked = new Map(priorities.map((priority, i) => [cluster.hosts.get(hosts[i]) as number, priority]));
   for (const vm of instances) {
     const known = draft.instances[vm] as SiteInstance;
-    draft.instances[vm] = {
-      ...known,
-      rules: must ? [...(known.rules ?? []), phrase] : known.rules,
-      haResource: known.haResource && { ...known.haResource, priorities: ranked },
-    };
+    draft.instances[vm] = { ...known, rules: must ? [...(known.rules ?? []), phrase] : known.rules };
+    if (ranked.size > 0) draft.model.instances[vm] = { ...draft.model.instances[vm], hostPriorities: ranked };
   }
 }
 

@@ -57,7 +57,6 @@ function addVm(draft: SiteDraft, { source, hosts }: ClusterDraft, vm: Vm, instan
     erases: factOf(vm, "erases"),
     isAgent: vm.isAgent,
     whyManual: isMigrated ? (source.whyManual ?? vm.whyManual) : undefined,
-    haResource: vm.resource && !vm.whyManual ? { id: vm.resource } : undefined,
   };
   for (const each of new Set([vm.name, name])) draft.addScope("VM", each, { instances: [instance] });
   for (const { check, effect, messageSuffix } of vm.facts ?? [])

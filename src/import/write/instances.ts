@@ -92,12 +92,17 @@ export function instanceGroups(
 
 /**
  * Sorts the VMs by ascending memory use if the platform overcommits memory without a limit. A drain moves the
- * last VM first, so the large VMs find room first, as they would with a load balancer.
+ * last VM first, so the large VMs find room first, as they would with a load balancer. The HA of Proxmox
+ * VE moves its guests before anyone moves the others, in the order of their IDs as text.
  */
 function inDrainOrder({ cluster }: ClusterWriteContext, members: ClassifiedVm[]): ClassifiedVm[] {
   if (platformDefaultsOf(cluster.platform).overcommit.memory < Infinity) return members;
   const sizeOfVm = ({ vm: { memory = 0, usedMemory = memory } }: ClassifiedVm): number => usedMemory;
-  return members.toSorted((a, b) => sizeOfVm(a) - sizeOfVm(b));
+  const haIdOf = ({ vm }: ClassifiedVm): string => (vm.settings.recovery ? "" : (vm.resource ?? ""));
+  return [
+    ...members.filter((member) => haIdOf(member) === "").sort((a, b) => sizeOfVm(a) - sizeOfVm(b)),
+    ...members.filter((member) => haIdOf(member) !== "").sort((a, b) => (haIdOf(a) < haIdOf(b) ? 1 : -1)),
+  ];
 }
 
 function memberOf(

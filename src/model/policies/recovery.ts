@@ -154,6 +154,11 @@ export interface RecoveryPolicy {
    * operator.
    */
   readonly whenNoRoom: "wait" | "operator";
+  /**
+   * How HA chooses the host for a restart or a drain: by the placement policy, or by the number of guests,
+   * counting either all of them or only those with HA.
+   */
+  readonly choosesHost: "by-placement" | "fewest-guests" | "fewest-ha-guests";
   /** Whether restarts obey hard rules that keep instances apart. If not, a restart may violate them. */
   readonly respectSeparation: boolean;
   /** Whether restarts have to wait until the management plane is up. */

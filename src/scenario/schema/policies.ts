@@ -149,6 +149,10 @@ export const POLICY_SETTINGS: PolicySettings = {
       ["wait", "operator"],
       "action if no host has capacity for an instance: wait, or leave it to an operator",
     ),
+    choosesHost: which(
+      ["by-placement", "fewest-guests", "fewest-ha-guests"],
+      "how HA chooses the host for a restart or a drain",
+    ),
     respectSeparation: policy(
       flag,
       true,

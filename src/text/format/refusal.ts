@@ -33,6 +33,7 @@ const SUFFIXES: Readonly<Record<AnyRefusal, readonly [singular: string, plural: 
   "CPU full": ["lacks", "lack", "free CPU"],
   "NUMA nodes full": ["lacks", "lack", "room in a NUMA node"],
   "affinity rule": ["cannot", "cannot", "run all VMs that must stay together"],
+  "not chosen": ["is", "are", "passed over by HA, whose choice cannot run the VM"],
 };
 
 /** Returns a message suffix such as "lack memory". `resource` names the counted resource that is lacking. */

@@ -222,15 +222,15 @@ describe("when a second host dies", () => {
     const groups = {
       m: {},
       a: crashing(1, "10d", "5h"),
-      // Host z fails after the first recovery, but before the guest is up.
-      z: crashing(1, `${T + 160}s`, "5h"),
+      // Host x fails after the first recovery, but before the guest is up.
+      x: crashing(1, `${T + 160}s`, "5h"),
       y: { count: 3 },
     };
     const instances = { first: vms(1), vm: vms(1, { start: "10m" }) };
     const timeline = run({ hosts: groups, instances });
     expectTimeline(timeline, /^vm-1 (lost|starts|runs)/, [
       [0, 0, "vm-1 lost"],
-      [...RECOVERED, "vm-1 starts on z-01"],
+      [...RECOVERED, "vm-1 starts on x-01"],
       [160, 160, "vm-1 lost"],
       [160 + RECOVERED[0], 160 + RECOVERED[1], "vm-1 starts on y-01"],
       [760 + RECOVERED[0] + 2, 760 + RECOVERED[1] + 5, "vm-1 runs"],

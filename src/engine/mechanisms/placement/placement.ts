@@ -2,7 +2,7 @@
  * Chooses the host for an instance, among those that host-check.ts accepts. One strategy picks the host with
  * the largest share of free capacity, and satisfies soft ("should") rules whenever some host allows that. The
  * other picks the host with the largest sum of weights (weighers.ts), where soft rules are one weight among
- * several.
+ * several. The HA of Proxmox VE chooses by the number of guests instead (fewest-guests.ts).
  */
 
 import { NONE } from "../../../kernel/none.ts";
@@ -13,6 +13,7 @@ import type { DisjointIndexes, RuleFilter } from "../../state/free-capacity.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import { FailoverHosts } from "./failover-hosts.ts";
+import { FewestGuests } from "./fewest-guests.ts";
 import { HostCheck, IS_HARD } from "./host-check.ts";
 import { DEFAULT_PLACEMENT, type PlacementOptions } from "./options.ts";
 import { Weighers } from "./weighers.ts";
@@ -40,6 +41,7 @@ export class Placement implements Mechanism {
   readonly failoverHosts: FailoverHosts;
   private readonly check: HostCheck;
   private readonly weighers: Weighers;
+  private readonly fewestGuests: FewestGuests;
   private readonly search = new HostSearch();
   private readonly accepts: HostFilter = (host) =>
     this.admits(host) && this.check.refusal(this.instance, host, this.options, this.isEnforced) === undefined;
@@ -62,6 +64,7 @@ export class Placement implements Mechanism {
     this.failoverHosts = new FailoverHosts(context);
     this.check = new HostCheck(context, this.failoverHosts);
     this.weighers = new Weighers(context);
+    this.fewestGuests = new FewestGuests(context, this.check);
   }
 
   /** Returns the best qualifying host for `instance` among those that pass the filter `admits`, or -1. */
@@ -69,15 +72,24 @@ export class Placement implements Mechanism {
     const group = this.begin(instance, options, admits);
     const joined = options.isRestart ? NONE : this.hostOfAffinityGroup();
     if (joined !== NONE) return joined;
-    const isByWeight = this.context.model.clusters[group.cluster].placement.strategy === "weighers";
-    const host = isByWeight ? this.highestWeighted(group) : this.mostFree(group);
+    const host = this.isChosenByGuests(instance, options)
+      ? this.byGuests(group, true)
+      : this.byStrategy(group);
     return host === NONE ? this.bestQuarantined(group) : host;
+  }
+
+  /** Returns whether HA chooses the host of `instance` by the number of guests, however busy that host is. */
+  isChosenByGuests(instance: number, options: PlacementOptions): boolean {
+    return this.fewestGuests.decides(instance, options);
   }
 
   /** Returns whether any host qualifies for `instance` under `options`. */
   hasPlaceFor(instance: number, options: PlacementOptions): boolean {
     const group = this.begin(instance, options, ANY_HOST);
-    return this.mostFree(group) !== NONE || this.bestQuarantined(group) !== NONE;
+    const host = this.isChosenByGuests(instance, options)
+      ? this.byGuests(group, false)
+      : this.mostFree(group);
+    return host !== NONE || this.bestQuarantined(group) !== NONE;
   }
 
   /** Returns why `host` cannot take `instance` under `options`, or undefined if it can. */
@@ -95,10 +107,12 @@ export class Placement implements Mechanism {
   whyNoHost(instance: number, options: PlacementOptions): PlacementRefusal | undefined {
     const { model, state } = this.context;
     const source = state.phase[instance] === RUNNING ? state.hostOf[instance] : NONE;
-    const reasons = new Set<PlacementRefusal | undefined>();
-    for (const host of model.clusters[state.clusterOf(instance)].hosts)
-      if (host !== source) reasons.add(this.refusal(instance, host, options)?.reason);
-    return reasons.has(undefined) ? undefined : PLACEMENT_REFUSALS.findLast((reason) => reasons.has(reason));
+    const others = model.clusters[state.clusterOf(instance)].hosts.filter((host) => host !== source);
+    const reasons = new Set(others.map((host) => this.refusal(instance, host, options)?.reason));
+    if (!reasons.has(undefined)) return PLACEMENT_REFUSALS.findLast((reason) => reasons.has(reason));
+    return this.isChosenByGuests(instance, options) && !this.hasPlaceFor(instance, options)
+      ? "not chosen"
+      : undefined;
   }
 
   /**
@@ -126,6 +140,31 @@ export class Placement implements Mechanism {
     this.options = options;
     this.admits = admits;
     return this.context.state.groupOf(instance);
+  }
+
+  private byStrategy(group: InstanceGroup): number {
+    const isByWeight = this.context.model.clusters[group.cluster].placement.strategy === "weighers";
+    return isByWeight ? this.highestWeighted(group) : this.mostFree(group);
+  }
+
+  /**
+   * Returns the host on which HA puts the instance, or -1. The exports of a real site do not show HA's
+   * scheduler. There, an unsuitable choice is only reported, if `isReported`, and any suitable host is taken.
+   */
+  private byGuests(group: InstanceGroup, isReported: boolean): number {
+    const { model, events } = this.context;
+    const { instance, options } = this;
+    const ranking = this.fewestGuests.ranking(instance, options, this.admits);
+    const host = this.fewestGuests.outcome(instance, ranking, options);
+    if (model.liveState === undefined || host === ranking[0]) return host;
+    const [choice = NONE] = ranking;
+    if (isReported)
+      events.haChoiceRefused(
+        instance,
+        choice,
+        choice === NONE ? undefined : this.refusal(instance, choice, options)?.reason,
+      );
+    return host === NONE ? this.mostFree(group) : host;
   }
 
   /** Returns a qualifying host that already runs another member of the instance's affinity group, or -1. */

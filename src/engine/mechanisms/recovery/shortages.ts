@@ -75,8 +75,17 @@ export class RestartShortages {
     this.context = context;
     const { model, engine, state } = context;
     const { start, items } = state.rules.ofInstance;
-    const ofGroup = model.groups.map(({ cpuClass, numaBound, hugePages, minimumHost, localDisk }, group) =>
-      JSON.stringify([state.totals.claimOf[group], cpuClass, numaBound, hugePages, minimumHost, localDisk]),
+    const ofGroup = model.groups.map(
+      ({ cpuClass, numaBound, hugePages, minimumHost, localDisk, recovery }, group) =>
+        JSON.stringify([
+          state.totals.claimOf[group],
+          cpuClass,
+          numaBound,
+          hugePages,
+          minimumHost,
+          localDisk,
+          recovery?.by,
+        ]),
     );
     this.kindOf = denseIds(
       model.instances.map(

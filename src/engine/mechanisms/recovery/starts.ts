@@ -16,7 +16,7 @@ import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
 import { DEFAULT_PLACEMENT, type PlacementOptions, restartOptionsOf } from "../placement/options.ts";
-import type { Placement } from "../placement/placement.ts";
+import { ANY_HOST, type Placement } from "../placement/placement.ts";
 import { FIX_GUEST_TASK, RESET_GUEST_TASK, START_GUEST_TASK } from "../responders/guest-work.ts";
 import type { ManualStarts } from "../responders/people.ts";
 import type { Detection } from "./detection.ts";
@@ -441,8 +441,9 @@ export class InstanceStarts {
       // An instance that has never run gets an ordinary placement, which breaks no rules and uses no failover
       // hosts.
       const options = isNew ? DEFAULT_PLACEMENT : this.restartOptions[cluster];
-      const host = this.deps.placement.choose(instance, options, this.hasSlot);
-      if (host >= 0) {
+      const waitsForSlot = this.deps.placement.isChosenByGuests(instance, options);
+      const host = this.deps.placement.choose(instance, options, waitsForSlot ? ANY_HOST : this.hasSlot);
+      if (host >= 0 && this.hasSlot(host)) {
         this.startHandled(instance, host);
         return true;
       }

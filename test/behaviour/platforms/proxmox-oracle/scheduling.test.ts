@@ -9,7 +9,8 @@ describe(`placement by the static scheduler (${UPSTREAM})`, () => {
       ["small", "medium", "large"].map((name, i) => [name, { cpu: 32, memory: `${100 * (i + 1)}GB` }]),
     );
     const script = [{ at: `${FAULT}s`, fail: "pve/small", effect: "cut-off" }];
-    const result = run(3, { vm: { cpu: 2, memory: "4GB", in: { "small-01": 1 } } }, script, { hosts });
+    const cluster = { hosts, recovery: { "ha-manager": { crs: "static" } } };
+    const result = run(3, { vm: { cpu: 2, memory: "4GB", in: { "small-01": 1 } } }, script, cluster);
     const [start] = result.all("start");
     expectNear(start.time - FAULT, 162, MASTER_ROUNDS);
     // Difference: upstream prefers the large node. Empty nodes tie in the model, here in listed order.

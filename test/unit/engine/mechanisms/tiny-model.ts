@@ -142,6 +142,7 @@ function tinyCluster(tiny: TinyCluster, instances: number): Cluster {
     pools: [],
     management: -1,
     recovery: {
+      choosesHost: "by-placement",
       detection: "none",
       by: "automatic",
       managementGrace: 0,

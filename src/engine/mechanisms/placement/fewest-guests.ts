@@ -1,0 +1,97 @@
+/**
+ * Chooses a node as the basic scheduler of Proxmox VE's HA does (select_service_node in Manager.pm). It takes
+ * the nodes of the highest priority that satisfy the HA rules, and of those the one with the fewest guests,
+ * and then the first by name. It does not check whether the guest can run there. A failed start is tried on
+ * one more node (max_relocate), but a failed migration only on the same one.
+ *
+ * Proxmox VE would overload a full node. If the scenario limits a node's capacity, the next node is taken.
+ */
+import { NONE } from "../../../kernel/none.ts";
+import type { PlacementRefusal } from "../../../model/placement-refusals.ts";
+import type { HostFilter } from "../../state/capacity-index.ts";
+import type { RuleFilter } from "../../state/free-capacity.ts";
+import { RUNNING } from "../../state/phases.ts";
+import type { Context } from "../context.ts";
+import { companionsOf } from "./affinity-check.ts";
+import { type HostCheck, IS_HARD } from "./host-check.ts";
+import type { PlacementOptions } from "./options.ts";
+
+/** The priority of a node that a guest's node affinity does not list. */
+const UNLISTED = -1;
+/** The number of nodes on which HA tries to start a guest. */
+const NODES_PER_RESTART = 2;
+
+/** The refusals that make a start or a migration fail on the chosen node. */
+const FAILURES: ReadonlySet<PlacementRefusal> = new Set([
+  "host affinity",
+  "CPU generation",
+  "too few threads",
+]);
+
+const IS_KNOWN: RuleFilter = ({ must, isUnknownToHa }) => must && !isUnknownToHa;
+const IS_SOFT: RuleFilter = ({ must }) => !must;
+
+export class FewestGuests {
+  private readonly context: Context;
+  private readonly check: HostCheck;
+
+  constructor(context: Context, check: HostCheck) {
+    this.context = context;
+    this.check = check;
+  }
+
+  /** Returns whether HA chooses this host by the number of guests. It never places a new guest. */
+  decides(instance: number, { isRestart }: PlacementOptions): boolean {
+    const { model, state } = this.context;
+    const { cluster, recovery } = state.groupOf(instance);
+    if (model.clusters[cluster].recovery.choosesHost === "by-placement" || recovery !== undefined)
+      return false;
+    return isRestart || state.phase[instance] === RUNNING;
+  }
+
+  /** Returns the nodes that HA considers for `instance`, in the order of its preference. */
+  ranking(instance: number, options: PlacementOptions, admits: HostFilter): number[] {
+    const { model, state } = this.context;
+    const { hostPriorities } = model.instances[instance];
+    const priorityOf = (host: number): number => hostPriorities?.get(host) ?? UNLISTED;
+    const online = model.clusters[state.clusterOf(instance)].hosts.filter((host) => state.isOpen(host));
+    // The priorities apply first, even if the rules then leave no node.
+    const highest = online.reduce((most, host) => Math.max(most, priorityOf(host)), -Infinity);
+    return online
+      .filter((host) => priorityOf(host) === highest && admits(host))
+      .filter((host) => this.check.violatedRule(instance, host, IS_KNOWN) === NONE)
+      .filter(
+        (host) =>
+          !state.isInAffinityGroup(instance) || companionsOf(state, instance, host, options.isRestart),
+      )
+      .map((host) => ({
+        host,
+        // A scenario can have soft rules, which Proxmox VE lacks. They are kept where possible.
+        isAvoided: Number(this.check.violatedRule(instance, host, IS_SOFT) !== NONE),
+        guests: this.guestsOn(host),
+        name: model.hosts[host].name,
+      }))
+      .sort((a, b) => a.isAvoided - b.isAvoided || a.guests - b.guests || (a.name < b.name ? -1 : 1))
+      .map(({ host }) => host);
+  }
+
+  /** Returns the node of `ranking` on which `instance` ends up, or -1 if HA gives up first. */
+  outcome(instance: number, ranking: readonly number[], options: PlacementOptions): number {
+    let attempts = options.isRestart ? NODES_PER_RESTART : 1;
+    for (const host of ranking) {
+      const refusal = this.check.refusal(instance, host, options, IS_HARD);
+      if (refusal === undefined) return host;
+      if (FAILURES.has(refusal) && --attempts === 0) break;
+    }
+    return NONE;
+  }
+
+  /** Counts the guests on `host`, including those that are migrating to it. */
+  private guestsOn(host: number): number {
+    const { model, state } = this.context;
+    if (model.clusters[model.hosts[host].cluster].recovery.choosesHost === "fewest-guests")
+      return state.countOn[host] + state.arriving.count(host);
+    const guests = [...state.instancesOn(host), ...state.arriving.toArray(host)];
+    return guests.filter((guest) => state.groupOf(guest).recovery === undefined).length;
+  }
+}
