@@ -78,6 +78,8 @@ export interface LiveState {
   /** Returns whether a drain may live-migrate `instance` to a host that could restart it. */
   readonly mayMigrate: (instance: number, target: number) => boolean;
   readonly quotas: readonly PodQuota[];
+  /** True if a drain first migrates the VMs that fit on the fewest hosts. */
+  readonly isDrainPlanned?: boolean;
 }
 
 /**

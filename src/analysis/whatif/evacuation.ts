@@ -1,9 +1,4 @@
-/**
- * Takes the first steps of draining a hypervisor: it stops the VMs that cannot move, and starts the
- * migrations that are hardest to place.
- */
-import { DEFAULT_PLACEMENT } from "../../engine/mechanisms/placement/options.ts";
-import { RUNNING } from "../../engine/state/phases.ts";
+/** Prepares the drain or failure of a hypervisor, with the steps that only a live site has. */
 import { NONE } from "../../kernel/none.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import { finding, type WhatIfFinding } from "./answer.ts";
@@ -18,22 +13,17 @@ export function stopUnmovedVms({ site, simulation }: ProbeState, host: number): 
   }
 }
 
-/** Starts to migrate the VMs on `host`: those with the fewest targets first, and among them the largest. */
-export function moveHardestFirst({ simulation }: ProbeState, host: number): void {
+/**
+ * Puts the VMs of `host` in another order for each `replication`, where no export gives the order in which
+ * they migrate or restart. Six replications try every order of three VMs.
+ */
+export function varyOrder({ site, simulation }: ProbeState, host: number, replication: number): void {
   const { model, state } = simulation.context;
-  const { placement, maintenance } = simulation.mechanisms;
-  const { hosts } = model.clusters[model.hosts[host].cluster];
-  const moves = state
-    .instancesOn(host)
-    .filter((vm) => state.phase[vm] === RUNNING && state.groupOf(vm).eviction !== "restart")
-    .map((vm) => {
-      const targets = hosts.filter(
-        (target) => placement.refusal(vm, target, DEFAULT_PLACEMENT) === undefined,
-      );
-      return { vm, choices: targets.length, memory: state.groupOf(vm).reservedMemory };
-    });
-  moves.sort((a, b) => a.choices - b.choices || b.memory - a.memory);
-  for (const { vm } of moves) maintenance.migrate(vm);
+  if (!site.clusters[model.hosts[host].cluster].isOrderUnknown) return;
+  const vms = state.instancesOn(host);
+  const first = Math.floor(replication / 2) % vms.length;
+  const rotated = [...vms.slice(first), ...vms.slice(0, first)];
+  for (const vm of replication % 2 === 0 ? rotated.reverse() : rotated) state.moveToFront(vm);
 }
 
 /**

@@ -7,7 +7,7 @@ import { NONE } from "../../kernel/none.ts";
 import { HOUR, MINUTE } from "../../text/units.ts";
 import type { WhatIfFinding } from "./answer.ts";
 import { barePodFindingsOn, blockersOf, refusedEvictionsOn } from "./blockers.ts";
-import { moveHardestFirst, moveNeededCopies, stopUnmovedVms } from "./evacuation.ts";
+import { moveNeededCopies, stopUnmovedVms } from "./evacuation.ts";
 import type { ProbeModel } from "./probe-model.ts";
 import type { ProbeState } from "./probe-state.ts";
 import { reserveRefusalsOf } from "./reserves.ts";
@@ -173,7 +173,6 @@ export class SiteOperator {
     if (refusals.length > 0) return { seconds: Infinity, findings: refusals };
     if (state.instancesOn(host).length === 0 && !state.isServing(host)) return { seconds: 0, findings: [] };
     stopUnmovedVms(probe, host);
-    if (probe.site.isDrainPlanned) moveHardestFirst(probe, host);
     const copies = moveNeededCopies(probe, host);
     // The engine starts maintenance only on an open hypervisor, so the host is reopened for that instant.
     state.setDisabled(host, false);

@@ -65,6 +65,7 @@ export function probeModel(site: LiveSite, failingVms: ReadonlySet<number>): Pro
         brokenNodes: new Set(brokenHosts),
         mayMigrate: migrationTestOf(site),
         quotas: site.quotas,
+        isDrainPlanned: site.isDrainPlanned,
       },
       isMetricsOnly: true,
     },

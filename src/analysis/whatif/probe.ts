@@ -6,6 +6,7 @@ import { grouped } from "../../text/format/grouped.ts";
 import { HOUR } from "../../text/units.ts";
 import type { WhatIfFinding, WhatIfWorkload } from "./answer.ts";
 import { mayBlock } from "./blocking.ts";
+import { varyOrder } from "./evacuation.ts";
 import { exposureFindings } from "./exposures.ts";
 import { haChoiceGaps } from "./ha-choices.ts";
 import { harmFindings, harmsOfDatastores } from "./harms.ts";
@@ -85,6 +86,7 @@ export class SiteProbe {
   readonly #state: ProbeState;
   readonly #operator: SiteOperator;
   #recorder!: QuestionRecorder;
+  #replication = 0;
 
   /** With `isForced`, drains delete the pods that have no controller. */
   constructor(site: LiveSite, questions: readonly WhatIfQuestion[], isForced = false) {
@@ -111,6 +113,7 @@ export class SiteProbe {
    * scheduler's choice among equally good nodes.
    */
   begin(seed: string, replication: number): void {
+    this.#replication = replication;
     const simulation = this.#simulation;
     const pods = simulation.mechanisms.kubernetes?.pods;
     // Discard what the simulation has recorded for the previous seed.
@@ -177,6 +180,8 @@ export class SiteProbe {
     doubts.push(...unreadyPodGaps(probe, residents));
     const freeBefore = freeCapacityOf(probe);
     const start = this.#operator.now;
+    for (const host of new Set([...targets, ...question.failures].flatMap(({ hosts }) => hosts)))
+      varyOrder(probe, host, this.#replication);
 
     const { drains, off, waiting, exposedMeanwhile } = this.#act(question);
 

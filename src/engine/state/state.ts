@@ -304,6 +304,13 @@ export class ClusterState extends HostState {
     this.instanceChanged(instance);
   }
 
+  /** Makes `instance` the first in the list of its host, so that it is the first to migrate or restart. */
+  moveToFront(instance: number): void {
+    const host = this.hostOf[instance];
+    this.unlink(instance, host);
+    this.link(instance, host);
+  }
+
   /** Returns the index of `host` in the `hosts` list of its cluster. */
   positionOf(host: number): number {
     return this.positionOfHost[host];
@@ -405,6 +412,12 @@ export class ClusterState extends HostState {
 
   /** Removes `instance` from the linked list of `host`, and releases its capacity there. */
   private leave(instance: number, host: number): void {
+    this.unlink(instance, host);
+    this.commit(instance, host, -1);
+    this.numa?.detached(instance, host);
+  }
+
+  private unlink(instance: number, host: number): void {
     const previous = this.previousOn[instance];
     const next = this.nextOn[instance];
     if (previous === NONE) {
@@ -424,8 +437,6 @@ export class ClusterState extends HostState {
     this.hostOf[instance] = NONE;
     this.nextOn[instance] = NONE;
     this.previousOn[instance] = NONE;
-    this.commit(instance, host, -1);
-    this.numa?.detached(instance, host);
   }
 
   private dropTarget(instance: number): void {

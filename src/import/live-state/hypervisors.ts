@@ -5,6 +5,7 @@ import { sumBy } from "../../statistics/sum.ts";
 import { isStateTaint } from "../formats/kubernetes-taints.ts";
 import type { InventoryCluster, InventoryHost } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";
+import { platformDefaultsOf } from "../platform-defaults.ts";
 import type { WrittenCluster } from "../write/cluster.ts";
 import type { EstateNames } from "../write/names.ts";
 import { addCapacity } from "./capacity.ts";
@@ -35,6 +36,8 @@ export function addHypervisors(draft: SiteDraft, written: WrittenCluster, names:
   draft.clusters[cluster.index] = {
     table: CHECK_TABLES[source.platform],
     missingInputs: missingInputsOf(source),
+    // The estate already lists the VMs of the other platforms in the order of DRS or HA.
+    isOrderUnknown: platformDefaultsOf(source.platform).overcommit.memory < Infinity,
     ...addDatastoreReplicas(draft, cluster),
     ...addCapacity(draft, cluster),
   };

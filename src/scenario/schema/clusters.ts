@@ -123,7 +123,7 @@ const keysOn = (platform: Platform) => ({
       memory: setting(factor, "ratio of instance memory to host memory"),
       used: optional(
         number(0.01),
-        "ratio of `usedMemory` to host memory beyond which a drain does not fill a host: `overcommit: {used: 1}`; restarts ignore it",
+        "ratio of `usedMemory` to host memory beyond which a drain does not fill a host: `overcommit: {used: 1}`; such a drain moves the VMs with the fewest targets first; restarts ignore it",
       ),
     }),
     "maximum overcommit ratios: `overcommit: {cpu: 4, memory: 1}`",

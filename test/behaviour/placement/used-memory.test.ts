@@ -29,6 +29,17 @@ test("a drain needs room for the used memory, but only under the limit, and a re
   expect(replayOf(site("vsphere", cluster("65%"), DRAIN))).toContain("the memory that the VM uses");
 });
 
+test("such a drain first moves the VM that has only one target", () => {
+  const size = { memory: "100GiB" };
+  const instances = { bound: { ...size, in: ["a", "b", { a: 1 }] }, free: size };
+  const scenario = site(
+    "proxmox",
+    { ...cluster(), hosts: { a: { memory: "256GiB" }, b: {}, d: {} }, instances },
+    DRAIN,
+  );
+  expect(hostsAtEnd(scenario)).toEqual({ "bound-1": "b", "free-1": "d" });
+});
+
 /** Three nodes of 256 GiB run four guests of 100 GiB, of which 101 and 102 are on pve1. */
 function exportOf({ isMeasured = "guests", isPair = true }) {
   const measured = (what, gib) => (isMeasured === what ? gib * GIB : undefined);

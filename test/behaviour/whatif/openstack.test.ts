@@ -179,3 +179,19 @@ test("a stopped server stays on its host, and is listed", async () => {
     "nobody can start idle",
   );
 });
+
+test.each([
+  ["first", "second"],
+  ["second", "first"],
+])("the outcome for a large server %s and a small one %s depends on their order", async (large, small) => {
+  // The small server can take the only room for the large one.
+  const parts = {
+    hosts: [{}, ...[120, 70].map((gib) => ({ "Memory MB": 1024 * gib }))],
+    servers: [server(large, 1, { "Flavor ID": "xl" }), server(small, 1, { "Flavor ID": "l" })],
+  };
+  expectAnswer(await ask(parts), "unknown", "unless the VMs that fit on the fewest hosts move first");
+  const { findings } = await ask(parts, { fail: ["cmp-1"] });
+  expect(findings.filter(({ kind }) => kind === "stranded")).toMatchObject([
+    { subject: large, sometimes: true },
+  ]);
+});

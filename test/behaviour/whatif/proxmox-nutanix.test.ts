@@ -177,7 +177,7 @@ describe("on Proxmox VE", () => {
     test("can fill the only node that has room for a later guest", async () => {
       const using = (vmid, node, gib) => guest(vmid, node, { maxmem: gib * GIB, memhost: gib * GIB });
       const guests = [using(101, 1, 70), using(102, 1, 110), using(103, 2, 100), using(104, 3, 150)];
-      expectAnswer(await ask({ guests }), "unknown", "HA may move vm102 to pve3");
+      expectAnswer(await ask({ guests }), "unknown", "vm102 has nowhere to run");
     });
 
     test("ignores the width of a VM", async () => {

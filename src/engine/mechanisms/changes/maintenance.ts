@@ -23,6 +23,7 @@ import { DEFAULT_PLACEMENT } from "../placement/options.ts";
 import { ANY_HOST, type Placement } from "../placement/placement.ts";
 import type { Restart } from "../recovery/restart.ts";
 import type { DrainGate } from "../storage/drain-gate.ts";
+import { firstToMigrate } from "./drain-order.ts";
 import {
   MIGRATION_FAILED,
   NO_MANAGEMENT,
@@ -233,7 +234,9 @@ export class Maintenance implements Mechanism {
     const isWaiting = engine.queue.isPending(this.retryTimer + host);
     let isEmpty =
       this.deps.migrations.headingFor(host) === 0 && this.deps.migrations.fetchingFrom(host) === 0;
-    if (state.affinity !== undefined && !isWaiting) this.migrateAffinityGroups(host);
+    if (!isWaiting)
+      for (const first of firstToMigrate(this.context, this.deps.placement, host))
+        if (!this.isEvicted(first)) this.migrate(first);
     let stuck = NONE;
     let instance = state.firstOn[host];
     while (instance >= 0) {
@@ -269,14 +272,6 @@ export class Maintenance implements Mechanism {
     else this.release(node);
   }
 
-  /** Moves the affinity groups on `host` before single instances can take the room that they need. */
-  private migrateAffinityGroups(host: number): void {
-    const { state } = this.context;
-    for (const instance of state.instancesOn(host))
-      if (state.isInAffinityGroup(instance) && state.phase[instance] === RUNNING && !this.isEvicted(instance))
-        this.migrate(instance);
-  }
-
   /** Returns whether `instance` may be shut down now. A Kubernetes node must be drained first. */
   private mayStop(instance: number): boolean {
     return this.deps.drains === undefined || this.deps.drains.prepareToStop(instance, true) === "drained";
@@ -302,7 +297,7 @@ export class Maintenance implements Mechanism {
    * Requests a migration of `instance` unless it is already migrating. Returns false if none could be
    * requested.
    */
-  migrate(instance: number): boolean {
+  private migrate(instance: number): boolean {
     if (this.deps.migrations.isMigrating(instance)) return true;
     const target = this.deps.placement.choose(instance, DEFAULT_PLACEMENT, ANY_HOST);
     return target >= 0 && this.deps.migrations.request(instance, target, MAINTENANCE);

@@ -157,14 +157,13 @@ export class Placement implements Mechanism {
     const ranking = this.fewestGuests.ranking(instance, options, this.admits);
     const host = this.fewestGuests.outcome(instance, ranking, options);
     if (model.liveState === undefined || host === ranking[0]) return host;
-    const [choice = NONE] = ranking;
-    if (isReported)
-      events.haChoiceRefused(
-        instance,
-        choice,
-        choice === NONE ? undefined : this.refusal(instance, choice, options)?.reason,
-      );
-    return host === NONE ? this.mostFree(group) : host;
+    const suitable = host === NONE ? this.mostFree(group) : host;
+    if (isReported && suitable !== NONE) {
+      const [choice = NONE] = ranking;
+      const refused = choice === NONE ? undefined : this.refusal(instance, choice, options);
+      events.haChoiceRefused(instance, choice, refused?.reason);
+    }
+    return suitable;
   }
 
   /** Returns a qualifying host that already runs another member of the instance's affinity group, or -1. */
