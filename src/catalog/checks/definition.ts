@@ -3,6 +3,18 @@
  * maintenance mode. `whatif` reports for each check whether it passed, failed or lacked its input.
  */
 
+/**
+ * What becomes of a check in an imported scenario:
+ * - "obeyed": it is a lasting property, which the simulation obeys.
+ * - "momentary": it is a state of the moment, which only `whatif` applies.
+ * - `{ gap }`: the simulation ignores it, and the import reports the gap with that public name.
+ * - "gaps": the import reports each kind of fault as a gap of its own.
+ */
+export type SimulatedAs = "obeyed" | "momentary" | "gaps" | { readonly gap: string };
+
+/** The gap that names the VMs with a restriction that only `whatif` applies. */
+export const UNSIMULATED: SimulatedAs = { gap: "unsimulated-checks" };
+
 export interface CheckDefinition {
   /** What the check is about, as a short noun phrase such as "CD drives". */
   readonly topic: string;
@@ -12,6 +24,8 @@ export interface CheckDefinition {
   readonly input: string;
   /** The vendor's name for the refusal, or where the vendor describes it. */
   readonly source: string;
+  /** Set for every check of a hypervisor. */
+  readonly simulation?: SimulatedAs;
   /** True if the check cannot change the outcome of a failure. */
   readonly isDrainOnly?: boolean;
 }

@@ -1,6 +1,6 @@
 /** The checks of KubeVirt and Harvester. Each input is the `kubectl get` command that supplies the data. */
 import { CEPH_CHECK } from "./ceph.ts";
-import type { CheckTable } from "./definition.ts";
+import { type CheckTable, UNSIMULATED } from "./definition.ts";
 
 const MIGRATION = "kubevirt, watch/migration/migration.go";
 const NODE_DRAIN = "harvester, nodedrain_controller.go";
@@ -13,6 +13,7 @@ export const KUBEVIRT_CHECKS = {
       requires: "The VM has the condition LiveMigratable, and an eviction strategy that migrates it.",
       input: "kubectl get vmi",
       source: "kubevirt, pod-eviction-admitter.go",
+      simulation: "obeyed",
       isDrainOnly: true,
     },
     pods: {
@@ -20,18 +21,21 @@ export const KUBEVIRT_CHECKS = {
       requires: "The nodes' other pods pass the checks of Kubernetes, and leave room for the VMs.",
       input: "kubectl get po",
       source: "kube-scheduler, NodeResourcesFit",
+      simulation: UNSIMULATED,
     },
     disks: {
       topic: "volumes",
       requires: "The target satisfies the node affinity of each volume, and each claim is ReadWriteMany.",
       input: "kubectl get pvc,pv",
       source: "kubevirt, checkVolumesForMigration",
+      simulation: "obeyed",
     },
     cpu: {
       topic: "CPU models",
       requires: "The target has the VM's architecture, CPU vendor, CPU model and CPU features.",
       input: "kubectl get nodes, CPU labels",
       source: `${MIGRATION}, prepareNodeSelectorForHostCpuModel`,
+      simulation: "obeyed",
     },
     capacity: {
       topic: "capacity",
@@ -39,6 +43,7 @@ export const KUBEVIRT_CHECKS = {
         "The VM's requests fit into the target's allocatable CPU and memory, and the target offers its devices, such as KVM.",
       input: "kubectl get nodes",
       source: "kube-scheduler, NodeResourcesFit",
+      simulation: "obeyed",
     },
     "host-state": {
       topic: "node states",
@@ -46,6 +51,7 @@ export const KUBEVIRT_CHECKS = {
         "The target is ready, is not cordoned, runs KubeVirt, and has no taint that the VM does not tolerate.",
       input: "kubectl get nodes",
       source: "kubevirt, nodeselectorrenderer.go; kube-scheduler, TaintToleration",
+      simulation: "obeyed",
     },
     "host-rules": {
       topic: "node selectors",
@@ -53,6 +59,7 @@ export const KUBEVIRT_CHECKS = {
         "The target satisfies the VM's required node affinity and its node selector, including what KubeVirt adds to that.",
       input: "kubectl get nodes",
       source: "kube-scheduler, NodeAffinity",
+      simulation: "obeyed",
     },
     rules: {
       topic: "affinity",
@@ -60,12 +67,14 @@ export const KUBEVIRT_CHECKS = {
         "The target satisfies the VM's required pod affinity and anti-affinity. During a migration, its old pod counts too.",
       input: "kubectl get vmi",
       source: `${MIGRATION}, createMigrationPodAntiAffinityRule`,
+      simulation: "obeyed",
     },
     automation: {
       topic: "run strategies",
       requires: "The run strategy starts the VM again after it has stopped.",
       input: "kubectl get vm",
       source: "kubevirt, syncRunStrategy",
+      simulation: "obeyed",
     },
     "data-copies": CEPH_CHECK,
     replicas: {
@@ -73,12 +82,14 @@ export const KUBEVIRT_CHECKS = {
       requires: "If Longhorn holds the VM's volumes, each keeps a healthy replica on another node.",
       input: "kubectl get replicas.longhorn.io",
       source: "Longhorn, Node Drain Policy",
+      simulation: "momentary",
     },
     inventory: {
       topic: "unlisted VMs",
       requires: "The exports are complete and consistent.",
       input: "kubectl get vm,vmi -A",
       source: "The nodes that the VMs name",
+      simulation: "gaps",
     },
   },
   unseen: ["the bridges of secondary networks", "migration policies"],
@@ -95,6 +106,7 @@ export const HARVESTER_CHECKS = {
       requires: "A control plane node enters maintenance only while all three are out of it.",
       input: "kubectl get nodes",
       source: "harvester, DrainPossible",
+      simulation: "momentary",
       isDrainOnly: true,
     },
     "maintenance-strategy": {
@@ -102,6 +114,7 @@ export const HARVESTER_CHECKS = {
       requires: "The label harvesterhci.io/maintain-mode-strategy does not shut the VM down.",
       input: "kubectl get vmi",
       source: NODE_DRAIN,
+      simulation: UNSIMULATED,
       isDrainOnly: true,
     },
     media: {
@@ -109,6 +122,7 @@ export const HARVESTER_CHECKS = {
       requires: "The VM has no CD drive or container disk, which Harvester refuses before release 1.8.",
       input: "kubectl get vmi",
       source: `${NODE_DRAIN}, FindNonMigratableVMS`,
+      simulation: UNSIMULATED,
       isDrainOnly: true,
     },
   },

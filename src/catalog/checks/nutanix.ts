@@ -1,5 +1,5 @@
 /** The checks of Nutanix AHV. Sources in camel case are fields of the v4 API. */
-import type { CheckTable } from "./definition.ts";
+import { type CheckTable, UNSIMULATED } from "./definition.ts";
 
 const VMS = "/ahv/config/vms";
 const HOSTS = "/config/hosts";
@@ -12,6 +12,7 @@ export const NUTANIX_CHECKS = {
       requires: "The VM can be live-migrated, and uses neither its host's CPU model nor a device.",
       input: `${VMS}, isLiveMigrateCapable`,
       source: "isLiveMigrateCapable, isCpuPassthroughEnabled, gpus, pcieDevices",
+      simulation: "obeyed",
       isDrainOnly: true,
     },
     rules: {
@@ -19,42 +20,49 @@ export const NUTANIX_CHECKS = {
       requires: "The VM has no category that an affinity policy could select.",
       input: VMS,
       source: "categories",
+      simulation: { gap: "affinity-policies" },
     },
     automation: {
       topic: "agent VMs",
       requires: "The answer says when an agent VM is powered off with its host.",
       input: VMS,
       source: "isAgentVm",
+      simulation: UNSIMULATED,
     },
     capacity: {
       topic: "capacity",
       requires: "The target has room for the VM's memory.",
       input: HOSTS,
       source: "memorySizeBytes",
+      simulation: "obeyed",
     },
     width: {
       topic: "CPU threads",
       requires: "The target has at least as many CPU threads as the VM has vCPUs.",
       input: `${HOSTS}, numberOfCpuThreads`,
       source: "numberOfCpuThreads",
+      simulation: "obeyed",
     },
     "host-state": {
       topic: "host states",
       requires: "The target is connected, is not degraded, and is not in or entering maintenance mode.",
       input: `${HOSTS}, maintenanceState`,
       source: "maintenanceState, hypervisor.state, isDegraded",
+      simulation: "momentary",
     },
     "data-copies": {
       topic: "data resiliency",
       requires: "Only one host is out of service at a time, as two copies of the data allow.",
       input: HOSTS,
       source: "Nutanix, pre-checks of an upgrade",
+      simulation: "obeyed",
     },
     inventory: {
       topic: "unlisted VMs",
       requires: "The exports are complete and consistent.",
       input: VMS,
       source: "totalAvailableResults",
+      simulation: "gaps",
     },
   },
   unseen: ["VM-host affinity without categories", "the replication factor", "the data resiliency status"],

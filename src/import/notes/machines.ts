@@ -62,6 +62,15 @@ export const MACHINE_NOTES = {
     remedy: null,
     groupKeys: ["cpu|memory"],
   },
+  "unsimulated-checks": {
+    kind: "left out",
+    objects: "VM",
+    affects: ["estimate"],
+    isListedLate: true,
+    text: (subject, { topics }: { topics: string }) =>
+      `What may keep ${subject} from moving or restarting: ${topics}.`,
+    remedy: 'Run "quorate whatif" on the exports, which applies these checks.',
+  },
   "unknown-threads": {
     kind: "assumed",
     objects: "VM",

@@ -13,6 +13,7 @@ import { overcommitSettingsOf, platformSettingOf } from "./limits.ts";
 import { yamlEntryLines } from "./lines.ts";
 import { type ClusterDiskStorage, storageOf } from "./storage.ts";
 import { corosyncWithQuorumDevice } from "./stretched.ts";
+import { noteUnsimulatedChecks } from "./unsimulated.ts";
 
 export interface WrittenCluster {
   readonly name: string;
@@ -60,6 +61,7 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
     ...stoppedSettingOf(context, hosts),
     ...demandOf(cluster, open),
   ];
+  noteUnsimulatedChecks(context);
   addNote(context, "peak-load", cluster.vms.length > 0 ? [cluster] : []);
   const name = names.of(cluster);
   const lines = [

@@ -60,8 +60,13 @@ export function withLimits(
   return {
     ...member,
     compatible: isNarrower ? both : undefined,
-    settings: factOf(vm, "immovable") ? { ...settings, migration: "none" } : settings,
+    settings: factOf(vm, "immovable") ? { ...settings, ...immovableSettingsOf(vm) } : settings,
   };
+}
+
+/** A VM that blocks a drain needs `eviction: migrate`, or a platform could restart it instead. */
+function immovableSettingsOf(vm: Vm): Vm["settings"] {
+  return { migration: "none", ...(factOf(vm, "blocks") && { eviction: "migrate" }) };
 }
 
 export function noteCpuRestrictedVms(context: ClusterWriteContext, members: readonly ClassifiedVm[]): void {

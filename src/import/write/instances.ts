@@ -304,7 +304,8 @@ function nameOf(
   { vm, kind, role, apart, hosts, sizeClass, settings }: ClassifiedVm,
   zone: string | undefined,
 ): string {
-  const { priority, storage, recovery, eviction } = settings;
+  const { priority, storage, recovery } = settings;
+  const { eviction } = vm.settings;
   const suffixes = [
     zone,
     priority,

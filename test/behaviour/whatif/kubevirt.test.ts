@@ -449,3 +449,28 @@ test("a drain is unknown if no node matches the node affinity of a VM's volume",
   const objects = [claim(), volume("root", "topology.kubernetes.io/zone", "gone")];
   expectAnswer(await ask({ app: WITH_CLAIM, objects }), "unknown", "that no node matches");
 });
+
+test("in an import, a VM whose CPU no other node offers blocks a drain, whatever its eviction strategy", async () => {
+  const { model } = await imported(
+    exported({ ...NEWER_CPU, app: { evictionStrategy: "LiveMigrateIfPossible" } }),
+  );
+  expect(model.groups[0]).toMatchObject({ migratable: false, eviction: "migrate" });
+});
+
+test.each([
+  ["nothing", {}, undefined],
+  [
+    "an undecided CPU",
+    { ...NEWER_CPU, nodes: [BROADWELL, ICE_LAKE, ICE_LAKE], app: { cpu: { model: "host-passthrough" } } },
+    "CPU models",
+  ],
+  ["other pods", { objects: running("cache", ["kv-2"]) }, "pods"],
+  [
+    "a maintenance strategy",
+    { app: { labels: { "harvesterhci.io/maintain-mode-strategy": "Shutdown" } } },
+    "maintenance strategies",
+  ],
+])("an import reports %s as a check that only whatif applies", async (_, parts, topic) => {
+  const text = (await imported(exported(parts))).at("gaps.unsimulated-checks.text");
+  expect(text).toEqual(topic && expect.stringContaining(`restarting: ${topic}.`));
+});

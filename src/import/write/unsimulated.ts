@@ -1,0 +1,48 @@
+/** Reports the lasting restrictions that `whatif` applies and an estate cannot express. */
+
+import { UNSIMULATED } from "../../catalog/checks/definition.ts";
+import { CHECK_TABLES, type CheckName } from "../../catalog/checks/index.ts";
+import { joined } from "../../text/format/joined.ts";
+import type { InventoryCluster, Vm } from "../inventory.ts";
+import { addNote } from "../notes/add.ts";
+import type { VmFact } from "../vm-fact.ts";
+import type { ClusterWriteContext } from "./context.ts";
+
+const DOUBTS: readonly VmFact["effect"][] = ["doubt", "migration doubt", "restart doubt"];
+
+export function noteUnsimulatedChecks(context: ClusterWriteContext): void {
+  const { cluster } = context;
+  const { checks } = CHECK_TABLES[cluster.platform];
+  // The other checks are about the moment, or have gaps of their own.
+  const isReported = (name: CheckName): boolean =>
+    checks[name]?.simulation === "obeyed" || checks[name]?.simulation === UNSIMULATED;
+  const ofCluster = clusterChecksOf(cluster).filter((name) => checks[name]?.simulation === UNSIMULATED);
+  const affected = cluster.vms
+    .map((vm) => ({ vm, names: [...ofCluster, ...checksOf(vm, cluster).filter(isReported)] }))
+    .filter(({ names }) => names.length > 0);
+  const topics = new Set(affected.flatMap(({ names }) => names.map((name) => checks[name].topic)));
+  addNote(
+    context,
+    "unsimulated-checks",
+    affected.map(({ vm }) => vm),
+    { details: { topics: joined([...topics].sort()) } },
+  );
+}
+
+/** Returns the checks that can block the drain of a host, whichever VMs it has. */
+function clusterChecksOf({ facts, hosts }: InventoryCluster): CheckName[] {
+  const hasPods = hosts.some(({ podRequests }) => podRequests !== undefined);
+  return [...facts.reserves.map(({ check }) => check), ...(hasPods ? (["pods"] as const) : [])];
+}
+
+function checksOf({ limits = [], facts = [], isAgent }: Vm, { platform }: InventoryCluster): CheckName[] {
+  const { checks } = CHECK_TABLES[platform];
+  const isOmitted = ({ check, effect }: VmFact): boolean =>
+    DOUBTS.includes(effect) || checks[check]?.simulation === UNSIMULATED;
+  return [
+    ...[...limits.filter(({ unless, only }) => unless ?? only), ...facts.filter(isOmitted)].map(
+      ({ check }) => check,
+    ),
+    ...(isAgent ? (["automation"] as const) : []),
+  ];
+}
