@@ -22,6 +22,11 @@ export const PLACEMENT_REFUSALS = [
 ] as const;
 export type PlacementRefusal = (typeof PLACEMENT_REFUSALS)[number];
 
+/** Returns whether `refusal` is an ordinary lack of free capacity. */
+export function isShortage(refusal: PlacementRefusal): boolean {
+  return refusal === "memory full" || refusal === "CPU full";
+}
+
 export function isPlacementRefusal(name: string): name is PlacementRefusal {
   return (PLACEMENT_REFUSALS as readonly string[]).includes(name);
 }

@@ -4,7 +4,7 @@
  * is generated from this file.
  */
 
-import type { PlacementRefusal } from "../model/placement-refusals.ts";
+import { isShortage, type PlacementRefusal } from "../model/placement-refusals.ts";
 import { formatCount, formatDuration, formatWholePercent, pluralize } from "../text/format/format.ts";
 import { nameList } from "../text/format/name-list.ts";
 import { refusalText } from "../text/format/refusal.ts";
@@ -83,9 +83,9 @@ const SCENARIO = {
         );
       const count = `${placements === undefined ? "" : "up to "}${unplaced} of ${instances}`;
       const subject = `${count} instances of ${groups[0]}${share}, even before any failure`;
-      if (refusal === undefined || refusal === "memory full" || refusal === "CPU full")
+      if (refusal === undefined || isShortage(refusal))
         return `No host has capacity for ${subject}. They stay down until capacity is free.`;
-      return `No host can take ${subject}: the remaining hosts ${refusalText(refusal, true)}. They stay down.`;
+      return `No host can take ${subject}. They stay down, because hosts ${refusalText(refusal, true)}.`;
     },
   },
   "memory-overcommitted": {

@@ -159,7 +159,7 @@ export function wordedRefusal(
     case "spread rule":
       return is(`excluded by the rule ${model.rules[rule].name}`, "rules");
     case "own pod":
-      return is("in the domain where its anti-affinity also counts its own pod", "rules");
+      return is("in its present topology domain, which its own pod's anti-affinity excludes", "rules");
     case "host affinity":
     case "incompatible": {
       const limit = site.limits.find(

@@ -32,6 +32,8 @@ const SCORES_PER_COMPONENT = 50;
 /** The sample size for checks that rarely depend on the placement, such as whether instances fit. */
 export const SMALL_SAMPLE = 32;
 
+const SIZE_LIMITS: readonly PlacementRefusal[] = ["too few threads", "too little memory", "disk full"];
+
 const SAMPLES = new WeakMap<Model, SampledPlacement[]>();
 
 /**
@@ -65,7 +67,10 @@ export function unplacedReasons(
     const replication = placements.findIndex((hostOf) => hostOf[instance] < 0);
     if (replication !== current) simulation.place(SEED, replication);
     current = replication;
-    return simulation.mechanisms.placement.whyNoHost(instance, DEFAULT_PLACEMENT);
+    const refusals = simulation.mechanisms.placement.refusalsOf(instance, DEFAULT_PLACEMENT);
+    // Beside full hosts, a limit on the size of one VM is the reason that the user would not expect.
+    const ofSize = refusals.findLast((refusal) => SIZE_LIMITS.includes(refusal));
+    return ofSize ?? refusals.at(-1);
   };
 }
 

@@ -97,11 +97,12 @@ export function restrictedGroupLabelOf({
 
 /** Names the checks that confine a VM or keep it from migrating, for the comment on its group. */
 export function whyRestricted({ cluster }: ClusterWriteContext, member: ClassifiedVm): string | undefined {
-  if (restrictedGroupLabelOf(member) === undefined) return undefined;
-  const { limits = [], facts = [] } = member.vm;
+  const { vm, compatible, settings } = member;
+  if (compatible === undefined && settings.migration === vm.settings.migration) return undefined;
+  const { limits = [], facts = [] } = vm;
   const reasons = [...limits.filter(isInEstate), ...facts.filter(({ effect }) => effect === "immovable")];
   const topics = new Set(reasons.map(({ check }) => CHECK_TABLES[cluster.platform].checks[check].topic));
-  return topics.size === 0 ? undefined : `restricted by ${joined([...topics])}`;
+  return `restricted by ${joined([...topics])}`;
 }
 
 /**

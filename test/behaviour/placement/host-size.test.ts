@@ -72,3 +72,12 @@ test("an imported container can run on a node with fewer cores", async () => {
   expect(model.groups[0].minimumHost.threads).toBe(8);
   expect(model.rules).toEqual([]);
 });
+
+test("the warning names the rule even if the wide host is merely full", () => {
+  const cluster = { ...wide({ memory: "512GiB" }, { memory: "200GiB", on: "b" }), overcommit: { memory: 1 } };
+  expect(unplacedWarningOf(site("vsphere", cluster)).message).toContain("fewer CPU threads");
+});
+
+test("a replay gives the size as the reason, although a host affinity also excludes the narrow hosts", () => {
+  expect(replayOf(site("vsphere", wide({}, { in: "a" }), FAIL))).toContain("fewer CPU threads");
+});

@@ -53,5 +53,5 @@ test("the warning about a VM without any host gives the reason", () => {
     site("vsphere", { hosts, instances: { vm: { generation: 2, in: "b" } } }),
   );
   expect(warning.figures.refusal).toBe("CPU generation");
-  expect(warning.message).toContain("the remaining hosts have an older CPU generation");
+  expect(warning.message).toContain("because hosts have an older CPU generation");
 });

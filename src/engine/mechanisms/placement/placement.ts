@@ -6,6 +6,7 @@
  */
 
 import { NONE } from "../../../kernel/none.ts";
+import { sizeRefusal } from "../../../model/host-size.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import { PLACEMENT_REFUSALS, type PlacementRefusal } from "../../../model/placement-refusals.ts";
 import { type HostFilter, HostSearch } from "../../state/capacity-index.ts";
@@ -105,14 +106,29 @@ export class Placement implements Mechanism {
    * Returns undefined if some host can.
    */
   whyNoHost(instance: number, options: PlacementOptions): PlacementRefusal | undefined {
+    return this.refusalsOf(instance, options).at(-1);
+  }
+
+  /**
+   * Returns the distinct reasons of all other hosts in the order of the checks, or none if some host has
+   * none.
+   */
+  refusalsOf(instance: number, options: PlacementOptions): PlacementRefusal[] {
     const { model, state } = this.context;
+    const { hosts, controllers = [] } = model.clusters[state.clusterOf(instance)];
     const source = state.phase[instance] === RUNNING ? state.hostOf[instance] : NONE;
-    const others = model.clusters[state.clusterOf(instance)].hosts.filter((host) => host !== source);
+    const others = hosts.filter((host) => host !== source);
     const reasons = new Set(others.map((host) => this.refusal(instance, host, options)?.reason));
-    if (!reasons.has(undefined)) return PLACEMENT_REFUSALS.findLast((reason) => reasons.has(reason));
-    return this.isChosenByGuests(instance, options) && !this.hasPlaceFor(instance, options)
-      ? "not chosen"
-      : undefined;
+    if (reasons.has(undefined))
+      return this.isChosenByGuests(instance, options) && !this.hasPlaceFor(instance, options)
+        ? ["not chosen"]
+        : [];
+    // If every host is too small, that says more than the host affinity that an import writes for it.
+    const sizes = others
+      .filter((host) => state.isOpen(host) && !controllers.includes(host))
+      .map((host) => sizeRefusal(model.hosts[host].size, state.groupOf(instance).minimumHost));
+    if (!sizes.includes(undefined)) for (const reason of sizes) reasons.add(reason);
+    return PLACEMENT_REFUSALS.filter((reason) => reasons.has(reason));
   }
 
   /**
