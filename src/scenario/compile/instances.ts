@@ -366,10 +366,11 @@ export function addRealVms({ scenario, names, instances }: Compilation): void {
 
 /**
  * Sets the initial host of each real VM that a service refers to. That is the VM's host in the export, if its
- * cluster still has that host.
+ * cluster still has that host. A script asks about particular hosts, so it gets that placement for all VMs.
  */
-export function placeNamedVms({ names, instances, groups, clusters }: Compilation): void {
-  for (const { vm, instance } of names.selectedVms()) {
+export function placeNamedVms({ scenario, names, instances, groups, clusters }: Compilation): void {
+  const hasScript = (scenario.script?.lines.length ?? 0) > 0;
+  for (const { vm, instance } of hasScript ? names.listedVms() : names.selectedVms()) {
     const { group, beginsOn } = instances[instance];
     const hosts = names.indicesOf(`${clusters[groups[group].cluster].name}/${vm.host}`, ["host"]);
     if (beginsOn === undefined && vm.host !== undefined && hosts.length === 1)

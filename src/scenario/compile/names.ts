@@ -94,6 +94,10 @@ export class Names {
     this.#vmsByName.set(name, [...(this.#vmsByName.get(name) ?? []), instance]);
   }
 
+  listedVms(): readonly { readonly vm: ListedVm; readonly instance: number }[] {
+    return this.#vms;
+  }
+
   /** Returns the listed VMs that the scenario has selected so far by name, folder or tag. */
   selectedVms(): readonly { readonly vm: ListedVm; readonly instance: number }[] {
     const selected = new Set([...this.#selections.values()].flat().flatMap(({ indices }) => indices));

@@ -66,8 +66,6 @@ test.each([
   const scenario = {
     ...parse(await textOf(exportOf(parts))),
     ...{ only: "script", horizon: "2h", script: [{ at: "1h", maintain: "pve1", for: "1d" }] },
-    // A VM that a service names starts on its exported host.
-    services: { all: { needs: ["vm101", "vm102", "vm103", "vm104"] } },
   };
   expect(runScripted(scenario).all("migration")).toHaveLength(migrations);
   const { drains } = await whatif(write(exportOf(parts)), { drain: ["pve1"] });

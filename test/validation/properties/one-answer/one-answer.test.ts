@@ -29,10 +29,8 @@ function certainOutcome({ drains, findings, unknowns }) {
   return { finishes: drains[0]?.finishes, down: down.sort() };
 }
 
-/**
- * Returns the estate with the question as its script. The service makes each VM start on its exported host.
- */
-function scenarioOf(estate, { vms, action }, platform) {
+/** Returns the estate with the question as its script. */
+function scenarioOf(estate, { action }, platform) {
   const [[name, cluster]] = Object.entries(estate.clusters);
   // For whatif, a VM that only a person would start stays down. Fencing restarts the others.
   const isFenced = platform === "kubevirt";
@@ -46,7 +44,6 @@ function scenarioOf(estate, { vms, action }, platform) {
     ...estate,
     clusters: { [name]: { ...cluster, ...settings } },
     ...{ only: "script", horizon: "6h", people: { ops: { response: isFenced ? "30d" : "10m" } } },
-    services: { all: { needs: vms.filter(({ isStopped }) => !isStopped).map((vm) => vm.name) } },
     script: [action === "fail" ? { at: "10m", fail: "h1" } : { at: "10m", maintain: "h1", for: "1d" }],
   };
 }
