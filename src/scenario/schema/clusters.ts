@@ -123,7 +123,7 @@ const keysOn = (platform: Platform) => ({
       memory: setting(factor, "ratio of instance memory to host memory"),
       used: optional(
         number(0.01),
-        "ratio of `usedMemory` to host memory beyond which a drain does not fill a host: `overcommit: {used: 1}`; such a drain moves the VMs with the fewest targets first; restarts ignore it",
+        "ratio of `usedMemory` to host memory beyond which a drain does not fill a host: `used: 1`; such a drain moves the VMs with the fewest targets first; restarts ignore it",
       ),
     }),
     "maximum overcommit ratios: `overcommit: {cpu: 4, memory: 1}`",
@@ -166,7 +166,7 @@ const keysOn = (platform: Platform) => ({
   pools: optional(named(pool), "resource pools, each with `shares` and `reserved`"),
   stopped: optional(
     named(list(stoppedVm), "hosts"),
-    "powered-off VMs that keep their claims on a host, as in OpenStack: `stopped: {host-01: {cpu: 4, memory: 16GiB}}`, or a list for each host",
+    "powered-off VMs that keep their claims on a host, as in OpenStack: `stopped: {esx-01: {cpu: 4, memory: 16GiB}}`, or a list for each host",
   ),
   evc: setting(flag, "Enhanced vMotion Compatibility (EVC): all hosts expose the oldest CPU generation"),
   proactive: setting(

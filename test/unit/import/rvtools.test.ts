@@ -216,10 +216,9 @@ describe("an irregular export still yields a scenario, with a note where needed,
     expect(at("clusters.prod.instances")).toMatchObject({
       "vm-64x64": { cpu: 32 },
       "vm-1x1-local-no-ha": { storage: "local", recovery: "people" },
-      "vm-1x2": { count: 2 },
+      "vm-1x2": { count: 2, together: "pair" },
     });
     expect(comments).toMatch(/Reduced the size of 1 VM \(giant\) to fit on a host/);
-    expect(comments).toMatch(/1 VM-VM affinity rule \(pair\)/);
   });
 
   test("if the vInfo sheet lacks power states and rule names", async () => {

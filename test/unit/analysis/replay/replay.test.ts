@@ -147,9 +147,9 @@ describe("the replay of a scripted timeline", () => {
     });
     const lines = eventLines(site).filter((line) => /stranded|running|service/.test(line));
     expect(lines).toEqual([
-      "35 instance stranded: prod/vm-2 #0",
+      "35 instance stranded: prod/vm-2 (memory full) #0",
       "3600 service down: one #1",
-      "7235 instance stranded: prod/vm-1 #1",
+      "7235 instance stranded: prod/vm-1 (memory full) #1",
       "7295 instance running: prod/vm-2 at prod/b-01 after 7295 #0",
       "7295 service up: one after 3695 #1",
     ]);
@@ -187,7 +187,7 @@ describe("the replay of a scripted timeline", () => {
       [0, "incident opened", "prod", "not yet started", undefined],
       [0, "instance lost", "prod/vm-3", "not yet started", "no room"],
       [0, "instance waiting", "prod/vm-3", "not yet started", undefined],
-      [0, "instance stranded", "prod/vm-3", "not yet started", undefined],
+      [0, "instance stranded", "prod/vm-3", "not yet started", "memory full"],
     ]);
   });
 });
