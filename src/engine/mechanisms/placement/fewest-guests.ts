@@ -42,11 +42,14 @@ export class FewestGuests {
 
   /** Returns whether HA chooses this host by the number of guests. It never places a new guest. */
   decides(instance: number, { isRestart }: PlacementOptions): boolean {
+    return this.manages(instance) && (isRestart || this.context.state.phase[instance] === RUNNING);
+  }
+
+  /** Returns whether `instance` is a resource of an HA that chooses by the number of guests. */
+  manages(instance: number): boolean {
     const { model, state } = this.context;
     const { cluster, recovery } = state.groupOf(instance);
-    if (model.clusters[cluster].recovery.choosesHost === "by-placement" || recovery !== undefined)
-      return false;
-    return isRestart || state.phase[instance] === RUNNING;
+    return model.clusters[cluster].recovery.choosesHost !== "by-placement" && recovery === undefined;
   }
 
   /** Returns the nodes that HA considers for `instance`, in the order of its preference. */

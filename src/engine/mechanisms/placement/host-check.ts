@@ -3,7 +3,8 @@
  * failed placement, uses this one test.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { sizeRefusal } from "../../../model/host-size.ts";
+import { type HostSize, sizeRefusal } from "../../../model/host-size.ts";
+import type { Host } from "../../../model/hosts.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import type { PlacementRefusal } from "../../../model/placement-refusals.ts";
 import type { Rule } from "../../../model/rules.ts";
@@ -30,13 +31,60 @@ type Claim = Pick<InstanceGroup, "reservedCpu" | "reservedMemory" | "localDisk">
 const localDiskOf = ({ localDisk }: InstanceGroup): number | undefined => localDisk;
 const usedBytesOf = ({ memory, usedMemory = 1 }: InstanceGroup): number => memory * usedMemory;
 
+function ordinaryInstances({ model, state }: Context): Uint8Array {
+  const isOrdinary = new Uint8Array(model.instances.length);
+  if (model.liveState !== undefined || state.numa !== undefined) return isOrdinary;
+  const weakest = model.clusters.map(({ hosts }) => weakestOf(hosts.map((host) => model.hosts[host])));
+  for (let instance = 0; instance < isOrdinary.length; instance++) {
+    const { cluster, cpuClass, minimumHost, localDisk } = state.groupOf(instance);
+    const suitsEveryHost =
+      cpuClass <= weakest[cluster].cpuClass && sizeRefusal(weakest[cluster], minimumHost) === undefined;
+    const claimsMore = localDisk !== undefined || model.clusters[cluster].usedMemoryLimit !== undefined;
+    if (suitsEveryHost && !claimsMore && !state.isInAffinityGroup(instance)) isOrdinary[instance] = 1;
+  }
+  for (const { countsOldPod, instances } of model.rules) {
+    if (countsOldPod) for (const instance of instances) isOrdinary[instance] = 0;
+  }
+  return isOrdinary;
+}
+
+/** Returns the lowest CPU generation and the smallest size among `hosts`. */
+function weakestOf(hosts: readonly Host[]): HostSize & Pick<Host, "cpuClass"> {
+  const least = (amountOf: (host: Host) => number): number =>
+    hosts.reduce((lowest, host) => Math.min(lowest, amountOf(host)), Infinity);
+  return {
+    cpuClass: least(({ cpuClass }) => cpuClass),
+    threads: least(({ size }) => size.threads),
+    memory: least(({ size }) => size.memory),
+  };
+}
+
 export class HostCheck {
   private readonly context: Context;
   private readonly failoverHosts: FailoverHosts;
+  /** 1 for each instance that only failover hosts, placement rules and a lack of room can keep off a host. */
+  private readonly isOrdinary: Uint8Array;
 
   constructor(context: Context, failoverHosts: FailoverHosts) {
     this.context = context;
     this.failoverHosts = failoverHosts;
+    this.isOrdinary = ordinaryInstances(context);
+  }
+
+  /**
+   * Returns whether `host`, which is known to have the unreserved CPU and memory, can take `instance`. This
+   * is the frequent case of `refusal`, so it skips the checks that cannot apply.
+   */
+  acceptsWithRoom(
+    instance: number,
+    host: number,
+    options: PlacementOptions,
+    isEnforced: RuleFilter,
+  ): boolean {
+    if (this.isOrdinary[instance] === 0)
+      return this.refusal(instance, host, options, isEnforced) === undefined;
+    if (!options.isRestart && this.failoverHosts.has(host)) return false;
+    return !this.context.state.isFull(host) && this.violatedRule(instance, host, isEnforced) === NONE;
   }
 
   /**

@@ -39,6 +39,8 @@ export class Placement implements Mechanism {
   private readonly context: Context;
   /** 1 for each instance that is subject to a soft ("should") placement rule. */
   private readonly hasSoftRule: Uint8Array;
+  /** 1 for each instance whose affinity group or HA can choose its host instead of the strategy. */
+  private readonly hasOwnChoice: Uint8Array;
   readonly failoverHosts: FailoverHosts;
   private readonly check: HostCheck;
   private readonly weighers: Weighers;
@@ -46,6 +48,9 @@ export class Placement implements Mechanism {
   private readonly search = new HostSearch();
   private readonly accepts: HostFilter = (host) =>
     this.admits(host) && this.check.refusal(this.instance, host, this.options, this.isEnforced) === undefined;
+  /** Like `accepts`, for a search of the capacity index, which offers only hosts with room. */
+  private readonly acceptsWithRoom: HostFilter = (host) =>
+    this.admits(host) && this.check.acceptsWithRoom(this.instance, host, this.options, this.isEnforced);
   private readonly isEnforced: RuleFilter = ({ kind, must }) =>
     (must || this.enforceSoftRules) && !(this.options.ignoreSeparation && kind !== "pin");
 
@@ -66,16 +71,15 @@ export class Placement implements Mechanism {
     this.check = new HostCheck(context, this.failoverHosts);
     this.weighers = new Weighers(context);
     this.fewestGuests = new FewestGuests(context, this.check);
+    this.hasOwnChoice = Uint8Array.from(model.instances, (_, instance) =>
+      Number(context.state.isInAffinityGroup(instance) || this.fewestGuests.manages(instance)),
+    );
   }
 
   /** Returns the best qualifying host for `instance` among those that pass the filter `admits`, or -1. */
   choose(instance: number, options: PlacementOptions, admits: HostFilter): number {
     const group = this.begin(instance, options, admits);
-    const joined = options.isRestart ? NONE : this.hostOfAffinityGroup();
-    if (joined !== NONE) return joined;
-    const host = this.isChosenByGuests(instance, options)
-      ? this.byGuests(group, true)
-      : this.byStrategy(group);
+    const host = this.hasOwnChoice[instance] === 1 ? this.byOwnChoice(group) : this.byStrategy(group);
     return host === NONE ? this.bestQuarantined(group) : host;
   }
 
@@ -158,6 +162,13 @@ export class Placement implements Mechanism {
     return this.context.state.groupOf(instance);
   }
 
+  private byOwnChoice(group: InstanceGroup): number {
+    const { instance, options } = this;
+    const joined = options.isRestart ? NONE : this.hostOfAffinityGroup();
+    if (joined !== NONE) return joined;
+    return this.isChosenByGuests(instance, options) ? this.byGuests(group, true) : this.byStrategy(group);
+  }
+
   private byStrategy(group: InstanceGroup): number {
     const isByWeight = this.context.model.clusters[group.cluster].placement.strategy === "weighers";
     return isByWeight ? this.highestWeighted(group) : this.mostFree(group);
@@ -200,10 +211,10 @@ export class Placement implements Mechanism {
   private mostFree(group: InstanceGroup): number {
     const { reservedCpu, reservedMemory } = group;
     this.enforceSoftRules = true;
-    const host = this.search.best(this.indexesFor(group), reservedCpu, reservedMemory, this.accepts);
+    const host = this.search.best(this.indexesFor(group), reservedCpu, reservedMemory, this.acceptsWithRoom);
     if (host !== NONE || this.hasSoftRule[this.instance] === 0 || this.options.requireSoftRules) return host;
     this.enforceSoftRules = false;
-    return this.search.best(this.indexesFor(group), reservedCpu, reservedMemory, this.accepts);
+    return this.search.best(this.indexesFor(group), reservedCpu, reservedMemory, this.acceptsWithRoom);
   }
 
   /**
