@@ -43,6 +43,12 @@ export interface MachineHealthCheck {
   readonly skipsPlannedWork?: boolean;
 }
 
+/**
+ * What an unhealthy machine waits for: fewer unhealthy machines, or the platform below. A control plane
+ * machine also needs a second one, the end of any other replacement, and a quorum of etcd without it.
+ */
+export type ReplacementObstacle = "health" | "platform" | "second machine" | "other machine" | "quorum";
+
 export interface KubernetesSettings {
   /** The time to attach a volume to a node, in seconds. */
   readonly attach: number;

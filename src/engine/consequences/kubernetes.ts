@@ -2,7 +2,9 @@
  * The reactions of Kubernetes clusters, in the models that have them. They run after the other reactions to
  * an event, so the node controller and the scheduler see hosts and VMs in their new state.
  */
+
 import { NONE } from "../../kernel/none.ts";
+import { nestedHostByInstance } from "../../model/structure/nesting.ts";
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
@@ -121,6 +123,8 @@ function nodeHealthConsequences(
 
     capacityFreed: () => machineHealth.wake(),
     hostEnabled: () => machineHealth.wake(),
+    memberReplaced: () => machineHealth.wake(),
+    dataRestored: () => machineHealth.wake(),
 
     nodeNotReady: forNodes((node) => {
       setUnready(node, 1);
@@ -162,6 +166,8 @@ function drainConsequences(
 ): EventHandlers {
   const isNode = nodeFlagsOf(model);
 
+  const nodeIn = nestedHostByInstance(model);
+
   function cordonChanged(node: number): void {
     drains.cordonChanged(node);
     machineHealth.cordonChanged(node);
@@ -194,6 +200,7 @@ function drainConsequences(
     vmRecreated(vm, host, delay) {
       restart.recreate(vm, host, delay);
       failures.clear(parts.firstInstance + vm);
+      failures.clear(nodeIn[vm]);
       events.instanceDiskLost(vm);
     },
   };

@@ -88,7 +88,7 @@ export function createMechanisms(context: Context) {
     : undefined;
   const kubernetes =
     monitor !== undefined && clusters.some((cluster) => cluster.kubernetes !== undefined)
-      ? new PodMechanisms(context, { ...monitor, instances, placement, responders, failures })
+      ? new PodMechanisms(context, { ...monitor, instances, placement, responders, failures, quorums })
       : undefined;
   const drains = kubernetes?.plannedDrains;
   const peerCheck = new PeerCheck(context, health);

@@ -292,6 +292,15 @@ export const EVENT_TABLE = {
   "voter awaits responders": quorums("{waits|wait} for responders to replace a member", {
     on: "memberAwaitsResponders",
   }),
+  "replacement waits for second machine": nodes(
+    "{is|are} not replaced, because the control plane has no other machine",
+    WARNING,
+  ),
+  "replacement waits for other machine": nodes(
+    "{waits|wait} for the replacement of another control plane machine",
+    WARNING,
+  ),
+  "replacement waits for quorum": nodes("{is|are} not replaced, because etcd would lose its quorum", WARNING),
 };
 
 export type TimelineEvent = keyof typeof EVENT_TABLE;

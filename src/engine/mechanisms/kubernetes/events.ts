@@ -2,6 +2,7 @@
  * The events of Kubernetes clusters, which are part of `Events`. A `node` is a host index, a `replica` is an
  * instance index, and a `pod` is an index into the `PodTable`.
  */
+import type { ReplacementObstacle } from "../../../model/kubernetes.ts";
 
 export class KubernetesEvents {
   /** The controllers of a cluster have a new leader after an outage of its management plane. */
@@ -30,7 +31,7 @@ export class KubernetesEvents {
   drainEnded(_node: number): void {}
 
   /** The replacement of a machine waits for healthier peers, or for the platform that runs its VM. */
-  replacementWithheld(_node: number, _reason: "health" | "platform"): void {}
+  replacementWithheld(_node: number, _reason: ReplacementObstacle): void {}
   /** The VM of a node is deleted, and a new one will be powered on at `host` after `delay` seconds. */
   vmRecreated(_vm: number, _host: number, _delay: number): void {}
   /** Cluster API has deleted `vm`, and no host has room for its successor. */

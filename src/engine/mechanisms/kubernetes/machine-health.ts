@@ -3,16 +3,23 @@
  * unless too many machines are unhealthy. Its node is drained first, which respects disruption budgets but
  * does not wait for the pods of an unreachable node to terminate. The VM and its Node are then deleted,
  * which needs the management plane of the cluster below. Only the new VM needs capacity. A physical node is
- * deleted and power-cycled instead, and registers again when it is back.
+ * deleted and power-cycled instead, and registers again when it is back. control-plane-machines.ts has the
+ * further conditions for a control plane machine.
  */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { type MachineHealthCheck, resolvePodAmount } from "../../../model/kubernetes.ts";
+import {
+  type MachineHealthCheck,
+  type ReplacementObstacle,
+  resolvePodAmount,
+} from "../../../model/kubernetes.ts";
 import { HOST_UP } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import { DEFAULT_PLACEMENT } from "../placement/options.ts";
 import { ANY_HOST, type Placement } from "../placement/placement.ts";
+import type { QuorumGroups } from "../quorums/groups.ts";
+import { ControlPlaneMachines } from "./control-plane-machines.ts";
 import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
 import type { Drains } from "./drains.ts";
 import type { NodeController } from "./node-controller.ts";
@@ -32,6 +39,7 @@ interface MachineHealthDeps {
   readonly nodes: NodeController;
   readonly drains: Drains;
   readonly placement: Placement;
+  readonly quorums: QuorumGroups;
 }
 
 /** Replaces the machines of nodes that stay NotReady, as Cluster API's MachineHealthCheck does. */
@@ -50,11 +58,14 @@ export class MachineHealth {
    */
   private readonly isAnnounced: Uint8Array;
   private readonly stream: Int32Array;
+  private readonly controlPlanes: ControlPlaneMachines;
+  private readonly isBeingReplaced = (node: number): boolean => this.stage[node] >= DRAINING;
 
   constructor(context: Context, deps: MachineHealthDeps) {
     this.context = context;
     this.deps = deps;
     const { model, engine } = context;
+    this.controlPlanes = new ControlPlaneMachines(context, deps.quorums, deps.nodes);
     this.timeoutTimers = deps.planes.hostTimers((node) => this.timedOut(node));
     this.stepTimers = deps.planes.hostTimers((node) => this.step(node));
     this.stage = engine.arrays.uint8(model.hosts.length);
@@ -97,7 +108,7 @@ export class MachineHealth {
 
   /**
    * Resumes the machine replacements that are waiting for a drain, for the underlying virtualization cluster,
-   * or for fewer machines to be unhealthy.
+   * for a member of etcd, or for fewer machines to be unhealthy.
    */
   wake(): void {
     if (this.unhealthy.count === 0) return;
@@ -133,9 +144,10 @@ export class MachineHealth {
     const { maxUnhealthy, drainTimeout } = this.checkOf(node) as MachineHealthCheck;
     const { cluster } = model.hosts[node];
     const limit = resolvePodAmount(maxUnhealthy, state.totals.joined[cluster], "down");
-    if (this.unhealthy.among(model.clusters[cluster].hosts).length > limit) {
-      if (this.isAnnounced[node] === 0) events.replacementWithheld(node, "health");
-      this.isAnnounced[node] = 1;
+    const areTooMany = this.unhealthy.among(model.clusters[cluster].hosts).length > limit;
+    const obstacle = areTooMany ? "health" : this.controlPlanes.obstacleTo(node, this.isBeingReplaced);
+    if (obstacle !== undefined) {
+      this.withhold(node, obstacle);
       return;
     }
     this.stage[node] = DRAINING;
@@ -152,6 +164,12 @@ export class MachineHealth {
     const isManaged =
       vm === undefined || (state.isManaged(state.clusterOf(vm)) && state.volumeDown[vm] === 0);
     const deletes = isManaged && this.stage[node] === AWAITING_VM;
+    // Another member of etcd may have failed during the drain, so Cluster API checks the quorum again.
+    const obstacle = deletes ? this.controlPlanes.obstacleTo(node, this.isBeingReplaced) : undefined;
+    if (obstacle !== undefined) {
+      this.withhold(node, obstacle);
+      return;
+    }
     if (deletes) {
       this.stage[node] = AWAITING_ROOM;
       this.deps.nodes.deregister(node);
@@ -160,8 +178,7 @@ export class MachineHealth {
     const host = vm === undefined || !isManaged ? NONE : this.hostFor(vm);
     if (vm !== undefined && host === NONE) {
       if (deletes) events.vmDeleted(vm);
-      if (this.isAnnounced[node] === 0) events.replacementWithheld(node, "platform");
-      this.isAnnounced[node] = 1;
+      this.withhold(node, "platform");
       return;
     }
     this.stage[node] = PROVISIONING;
@@ -169,6 +186,11 @@ export class MachineHealth {
     if (vm !== undefined)
       events.vmRecreated(vm, host, sample(provisioning, engine.streams, this.stream[node]));
     else if (state.hostPhase[node] === HOST_UP) events.hostFenced(node);
+  }
+
+  private withhold(node: number, obstacle: ReplacementObstacle): void {
+    if (this.isAnnounced[node] === 0) this.context.events.replacementWithheld(node, obstacle);
+    this.isAnnounced[node] = 1;
   }
 
   /** Returns a host on which the underlying virtualization cluster can recreate `vm` now, or -1. */

@@ -5,6 +5,7 @@ import type { Context, Mechanism } from "../context.ts";
 import type { Failures } from "../failures/failures.ts";
 import type { Instances } from "../instances.ts";
 import type { Placement } from "../placement/placement.ts";
+import type { QuorumGroups } from "../quorums/groups.ts";
 import type { Responders } from "../responders/responders.ts";
 import { BlockedPods } from "./blocked-pods.ts";
 import type { ControlPlanes } from "./controller-timers.ts";
@@ -34,6 +35,7 @@ interface KubernetesDeps {
   readonly placement: Placement;
   readonly responders: Responders;
   readonly failures: Failures;
+  readonly quorums: QuorumGroups;
 }
 
 export class PodMechanisms implements Mechanism {

@@ -476,6 +476,13 @@ export class QuorumGroups implements Mechanism {
     this.regain(group);
   }
 
+  /** Returns whether the host or instance `part` can vote in `group`. */
+  hasVoteOf(group: number, part: number): boolean {
+    return this.members.of[group].some(
+      (member) => this.members.memberPart[member] === part && this.canVote(member),
+    );
+  }
+
   private canVote(member: number): boolean {
     return this.members.isSurvivor(member) && !this.stalls.isStalled(member);
   }
