@@ -45,7 +45,7 @@ The format of each file is detected from its content, and the files are merged:
               dependencies, or a CSV file with columns caller and callee
   KubeVirt    kubectl get vm,vmi -A -o json (also Harvester and OpenShift)
   OpenStack   hypervisor, server, flavor, server group and aggregate list
-              --long -f json
+              --long -f json, and resource provider inventory list for each host
   Proxmox VE  pvesh get /cluster/resources --output-format json
   Ceph        ceph mon dump -f json, ceph osd tree -f json, Rook's CephCluster
   Nutanix     vms and hosts from API v4

@@ -93,6 +93,8 @@ export interface ClusterFacts {
     readonly hosts?: readonly InventoryHost[];
     /** True if the doubt is listed beside the verdict but does not change it. */
     readonly isRemark?: boolean;
+    /** Set if the doubt concerns only a drain. */
+    readonly step?: "drain";
   }[];
   readonly reserves: HostReserve<InventoryHost>[];
   readonly datastores: InventoryDatastore[];
@@ -209,8 +211,10 @@ export interface InventoryHost {
   readonly vcpus?: number;
   /** The memory that the host and its VMs used at export time. */
   usedMemory?: number;
-  /** What a KubeVirt node offers to pods and VMs. */
-  readonly allocatable?: Amounts;
+  /** What a KubeVirt node offers to pods and VMs, or an OpenStack host offers before overcommitment. */
+  allocatable?: Amounts;
+  /** The factors by which Nova may overcommit the host. */
+  allocationRatios?: Required<Amounts>;
   /** The sizes of the stopped servers that keep their claims on the host. */
   stopped?: readonly Amounts[];
   /** What is in use on an OpenStack host beyond its listed servers and the platform's default reserve. */
@@ -300,7 +304,7 @@ export interface Vm {
    * Whether the platform restricts the VM to `zone`. If the value is absent, the VM is conservatively assumed
    * to be restricted.
    */
-  readonly isPinnedToZone?: boolean;
+  isPinnedToZone?: boolean;
   /** What the pod of a KubeVirt VM requests. `hasOverhead` is true if that includes KubeVirt's own needs. */
   requests?: Amounts & { readonly hasOverhead?: boolean };
   /** The names of a KubeVirt VM's persistent volume claims. */
@@ -362,6 +366,8 @@ export interface InventoryRule {
    * The number of VMs that may share a host under a mandatory rule. The estate treats such a rule as soft.
    */
   readonly mostPerHost?: number;
+  /** True if `mostPerHost` is only the default, although some of the VMs share a host. */
+  readonly isLimitUnknown?: boolean;
 }
 
 /** A Kubernetes cluster in the inventory. */

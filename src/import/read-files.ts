@@ -115,10 +115,14 @@ async function sortInputs(inputs: readonly InputPath[], formats: readonly Format
     const bytes = readInputFileOrPipe(path, BYTES_MAX);
     heads.set(input, bytes.toString("utf8", 0, HEAD_LENGTH));
     const digest = createHash("sha256").update(bytes).digest("hex");
-    if (seen.has(digest)) return;
+    const namedDigest = `${digest} ${basename(path)}`;
+    if (seen.has(digest) || seen.has(namedDigest)) return;
     const found = await recognizeInputFile(input, bytes, formats);
     if (found.is === "known") {
-      seen.add(digest);
+      const isNamed = found.contents.some(
+        ({ format, content }) => "items" in content && format.isNamedByFile?.(content),
+      );
+      seen.add(isNamed ? namedDigest : digest);
       sorted.known.push(...found.contents);
       for (const sheet of found.otherSheets)
         sorted.otherSheets.push({ format: found.contents[0].format, sheet });

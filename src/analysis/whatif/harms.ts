@@ -1,6 +1,7 @@
 /** Lists the outages and losses that the steps of a question have caused. */
 import type { CheckName } from "../../catalog/checks/index.ts";
 import { POD_RUNNING } from "../../engine/mechanisms/kubernetes/pod-table.ts";
+import { valueAt } from "../../kernel/distributions.ts";
 import { HARMLESS_OUTAGE_MAX, STORAGE_PAUSE_MAX } from "../../model/injection/brief-outages.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import { finding, type WhatIfFinding } from "./answer.ts";
@@ -260,7 +261,13 @@ function whyRestarted(
   const fact = wasDrained ? (restarts ?? immovable) : undefined;
   if (fact !== undefined)
     return { sentence: `It ${fact.messageSuffix}, so the drain restarts it.`, check: fact.check };
-  if (model.clusters[cluster].recovery.by === "operator")
-    return { sentence: site.clusters[cluster].table.manualRestart };
-  return recovery?.by === "operator" ? { sentence: "It has no HA, so someone must restart it." } : {};
+  const { by, operator } = model.clusters[cluster].recovery;
+  if (by !== "operator" && recovery?.by !== "operator") return {};
+  const why =
+    by === "operator"
+      ? site.clusters[cluster].table.manualRestart
+      : "It has no HA, so someone must restart it.";
+  const [median, slow] = [0.5, 0.95].map((share) => formatDuration(valueAt(operator, share)));
+  const response = `The assumed response time is ${median}, or over ${slow} in 1 case of 20.`;
+  return { sentence: why === undefined ? response : `${why} ${response}` };
 }

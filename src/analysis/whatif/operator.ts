@@ -3,8 +3,9 @@
  * and returns them to service.
  */
 
+import { STARTING } from "../../engine/state/phases.ts";
 import { NONE } from "../../kernel/none.ts";
-import { HOUR, MINUTE } from "../../text/units.ts";
+import { DAY, HOUR, MINUTE } from "../../text/units.ts";
 import type { WhatIfFinding } from "./answer.ts";
 import { barePodFindingsOn, blockersOf, refusedEvictionsOn } from "./blockers.ts";
 import { moveNeededCopies, stopUnmovedVms } from "./evacuation.ts";
@@ -30,6 +31,10 @@ interface BegunDrain extends HostDrain {
 
 /** A drain that takes more seconds than this counts as blocked. */
 const DRAIN_TIME_MAX = 6 * HOUR;
+/** A VM that waits for responders for more seconds than this counts as staying down. */
+const RESPONSE_TIME_MAX = 30 * DAY;
+/** The seconds that pods get to start after the latest VM has come back. */
+const QUIET_TIME = HOUR;
 
 /**
  * The assumed seconds for which a reboot keeps a VM or a physical machine off. The value for a physical
@@ -60,6 +65,26 @@ export class SiteOperator {
 
   wait(seconds: number): void {
     this.#probe.simulation.advance(this.now + seconds);
+  }
+
+  /**
+   * Waits `seconds`, and again for as long as a VM waits for responders. Otherwise a slow response would look
+   * like a VM that stays down.
+   */
+  waitForRecovery(seconds: number): void {
+    const { simulation, recorder } = this.#probe;
+    const { context, mechanisms } = simulation;
+    const { parts, state } = context;
+    const isRecovering = (part: number): boolean => {
+      const vm = part - parts.firstInstance;
+      if (vm < 0 || part >= parts.firstDomain) return false;
+      return mechanisms.restart.awaitsResponders(vm) || state.phase[vm] === STARTING;
+    };
+    const end = this.now + RESPONSE_TIME_MAX;
+    const isUnsettled = (): boolean =>
+      recorder.lastChange > this.now - QUIET_TIME || [...recorder.downSince.keys()].some(isRecovering);
+    do this.wait(seconds);
+    while (this.now < end && isUnsettled());
   }
 
   /**

@@ -243,7 +243,7 @@ export class SiteProbe {
     for (const host of off) operator.switchOff(host);
     operator.fail(failures);
     const meanwhile = off.length > 0 ? this.#awaitReturn(off) : { waiting: [], exposedMeanwhile: [] };
-    if (failures.length > 0) operator.wait(RECOVERY_TIME.afterFailures);
+    if (failures.length > 0) operator.waitForRecovery(RECOVERY_TIME.afterFailures);
     else if (off.length > 0) operator.wait(RECOVERY_TIME.afterDrains);
     return { drains, off, ...meanwhile };
   }

@@ -182,7 +182,9 @@ export function wordedRefusal(
         plural: "have less memory than the server",
         check: "capacity",
       };
-    default:
-      return is(site.clusters[state.clusterOf(vm)].whyFull ?? "too full", "capacity");
+    default: {
+      const { whyFull = "too full", whyCpuFull = whyFull } = site.clusters[state.clusterOf(vm)];
+      return is(reason === "CPU full" ? whyCpuFull : whyFull, "capacity");
+    }
   }
 }

@@ -124,6 +124,8 @@ export interface SiteClusterFacts {
    * The phrase that completes "the host is ..." when a host has no room for a VM. The default is "too full".
    */
   readonly whyFull?: string;
+  /** Replaces `whyFull` if the host lacks only CPU. */
+  readonly whyCpuFull?: string;
   /** True if the platform has no known order in which VMs leave a host. */
   readonly isOrderUnknown?: boolean;
   /** True if the datastore moves the data that it needs off a host that enters maintenance. */

@@ -50,8 +50,8 @@ export const OPENSTACK_CHECKS = {
     capacity: {
       topic: "capacity",
       requires:
-        "The target has room, counting the servers that are stopped, paused or suspended there, and has at least the memory of the server.",
-      input: "hypervisor list --long",
+        "The target has room within its allocation ratios, counting the servers that are stopped, paused or suspended there, and has at least the memory of the server.",
+      input: "hypervisor list --long, resource provider inventory list",
       source: "compute/vm_states.py, allow_resource_removal",
       simulation: "obeyed",
     },
@@ -72,7 +72,6 @@ export const OPENSTACK_CHECKS = {
     },
   },
   unseen: [
-    "allocation ratios",
     "CPU models",
     "hypervisor versions",
     "cells",

@@ -74,9 +74,21 @@ const RECOVERY: Choices = {
         `Pacemaker does not fence without quorum, so the check in ${HANDLE_HOST} fails`,
       ),
       preparation: sourced("180s", `${ENGINE} wait_period_after_service_update, applied in ${HOST_FAILURE}`),
-      attempts: sourced(
-        ["240s"],
-        `${ENGINE} process_unfinished_notifications_interval: retried once within 120 s, and the flow sleeps 180 s again; this is the middle of 180 to 300 s`,
+      failsWithoutStorage: sourced(
+        true,
+        `${HOST_FAILURE}: the only retry finds the server in ERROR, so it stops the server after moving it`,
+      ),
+      stopsWhenHostReturns: sourced(
+        true,
+        "nova/compute/api.py evacuate: refused once the source's service is up, even if it is disabled",
+      ),
+      evacuatesStopped: sourced(
+        true,
+        `${HOST_FAILURE} takes all servers, newest first; the stopped ones are assumed to be the newest`,
+      ),
+      usesReservedHosts: sourced(
+        true,
+        "masakari/engine/drivers/taskflow/driver.py, the method reserved_host; the repaired host is assumed to become the next reserved host",
       ),
     },
     settings: {
@@ -150,6 +162,10 @@ export const openstack: Platform = {
       affinity: sourced(
         "fixed-host",
         "nova/scheduler/filters/affinity_filter.py: only the hosts of the server group pass, even if they are down",
+      ),
+      lateCheckAfter: assumed(
+        "2s",
+        "nova/compute/manager.py _validate_instance_group_policy; two recorded evacuations reached their host after 1.3 s and 2 s",
       ),
       claimsLocalDisk: sourced(
         true,

@@ -11,7 +11,7 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
   const { failures, commonCauses, coldStarts, hosts, instances, detection, peerCheck } = mechanisms;
   const { disabledHosts, isolation, selfFencing, restart, storageLoss, lockTakeover } = mechanisms;
   const { hostEviction, links, volumes, demand, migrations, renewal, maintenance, proactive } = mechanisms;
-  const { quorums, nesting, overload } = mechanisms;
+  const { quorums, nesting, overload, reservedHosts, stoppedVms } = mechanisms;
   const { clusterChanged } = sharedReactions(context, mechanisms);
 
   return {
@@ -19,12 +19,17 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
     hostJoined: (host) => failures.hostJoined(host),
     hostShuttingDown: (host) => restart.hostShuttingDown(host),
     hostFenced: (host) => hosts.reset(host),
-    hostDeclaredDead: (host) => restart.hostDeclaredDead(host),
     hostEvicted: (host) => hostEviction.hostEvicted(host),
     verdictWithheld: (host) => restart.verdictWithheld(host),
     hostLeftToResponders: (host) => restart.verdictWithheld(host),
     hostDisabled: (host) => disabledHosts.hostDisabled(host),
     cpuContended: (host) => overload.assessSoon(host),
+
+    hostDeclaredDead(host) {
+      // The stopped VMs claim their room first.
+      stoppedVms.hostDeclaredDead(host);
+      restart.hostDeclaredDead(host);
+    },
 
     hostSlowed(host, pause) {
       links.hostSlowed(host);
@@ -96,6 +101,7 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
     },
 
     hostEnabled(host) {
+      reservedHosts.hostEnabled(host);
       restart.capacityFreed(model.hosts[host].cluster);
       clusterChanged(host);
     },

@@ -35,6 +35,7 @@ import { Degradation } from "./overload/degradation.ts";
 import { HostClaims } from "./overload/host-claims.ts";
 import { Overload } from "./overload/overload.ts";
 import { AdmissionControl } from "./placement/admission.ts";
+import { GroupRaces } from "./placement/group-races.ts";
 import { Placement } from "./placement/placement.ts";
 import { ProactiveHa } from "./proactive.ts";
 import { QuorumGroups } from "./quorums/groups.ts";
@@ -48,8 +49,10 @@ import { Isolation } from "./recovery/isolation.ts";
 import { LockTakeover } from "./recovery/lock-takeover.ts";
 import { PeerCheck } from "./recovery/peer-check.ts";
 import { Remediation } from "./recovery/remediation.ts";
+import { ReservedHosts } from "./recovery/reserved-hosts.ts";
 import { Restart } from "./recovery/restart.ts";
 import { SelfFencing } from "./recovery/self-fencing.ts";
+import { StoppedVms } from "./recovery/stopped-vms.ts";
 import { StorageLoss } from "./recovery/storage-loss.ts";
 import { Responders } from "./responders/responders.ts";
 import { Services } from "./services.ts";
@@ -78,7 +81,9 @@ export function createMechanisms(context: Context) {
   const admission = new AdmissionControl(context);
   const health = new HostHealth(context);
   const power = new BmcPower(context, dependencies);
-  const remediation = new Remediation(context, health, power, (cluster): boolean =>
+  const races = new GroupRaces(context, placement);
+  const reservedHosts = new ReservedHosts(context, placement.failoverHosts);
+  const remediation = new Remediation(context, health, power, reservedHosts, (cluster): boolean =>
     hostStages.isUpgrading(cluster),
   );
   const detection = new Detection(context, health, remediation);
@@ -95,7 +100,14 @@ export function createMechanisms(context: Context) {
   const disabledHosts = new DisabledHosts(context, responders);
   const isolation = new Isolation(context, instances, detection);
   const selfFencing = new SelfFencing(context);
-  const restart = new Restart(context, responders, instances, placement, admission, detection);
+  const restart = new Restart(context, responders, {
+    instances,
+    placement,
+    admission,
+    detection,
+    races,
+    reservedHosts,
+  });
   const storageLoss = new StorageLoss(context, placement, restart);
   const lockTakeover = new LockTakeover(context, { detection, placement, restart });
   const hostEviction = new HostEviction(context, restart);
@@ -109,6 +121,7 @@ export function createMechanisms(context: Context) {
   const maintenance = new Maintenance(context, {
     migrations,
     placement,
+    races,
     instances,
     hosts,
     restart,
@@ -176,6 +189,8 @@ export function createMechanisms(context: Context) {
     remediation,
     peerCheck,
     disabledHosts,
+    reservedHosts,
+    stoppedVms: new StoppedVms(context, placement.failoverHosts, reservedHosts),
     isolation,
     selfFencing,
     restart,

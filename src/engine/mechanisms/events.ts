@@ -8,7 +8,7 @@
 import type { StorageHostChange } from "../../model/datastores.ts";
 import type { Effect } from "../../model/effects.ts";
 import type { PlacementRefusal } from "../../model/placement-refusals.ts";
-import type { WithheldBy } from "../../model/policies/recovery.ts";
+import type { EvacuationFailure, WithheldBy } from "../../model/policies/recovery.ts";
 import type { SilentVoter } from "../../model/quorums.ts";
 import type { TimelineEvent } from "../timeline/table.ts";
 import type { Obstacle } from "./changes/obstacles.ts";
@@ -240,6 +240,8 @@ export class Events extends SiteEvents {
   operatorAwaited(_instance: number): void {}
   /** An attempt to restart an instance has failed. It will be retried, or left to responders. */
   restartFailed(_instance: number): void {}
+  /** The evacuation of an instance has failed, and the platform leaves the instance to responders. */
+  evacuationFailed(_instance: number, _reason: EvacuationFailure): void {}
   /** An instance got stuck while starting, and will not work until a responder has fixed it. */
   startStuck(_instance: number): void {}
   /** An instance has finished starting and is running. */

@@ -73,6 +73,11 @@ export class Instances implements Mechanism {
     this.context.events.instanceLost(instance);
   }
 
+  /** Takes back the start of a lost instance that the platform has not powered on yet. */
+  abortStart(instance: number): void {
+    this.stop(instance, LOST);
+  }
+
   /** Shuts `instance` down deliberately. It is started again when its host returns. */
   powerOff(instance: number): void {
     this.context.events.instanceStopping(instance);

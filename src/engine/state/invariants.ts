@@ -3,7 +3,6 @@
  * number of hosts and instances, so only tests run them.
  */
 import type { Engine } from "../../kernel/engine.ts";
-import { heldByStoppedVms } from "../../model/hosts.ts";
 import type { Model } from "../../model/model.ts";
 import { type NumaNodes, nodeSizeOf } from "./numa.ts";
 import { HOST_UP, LOST, OFF, RUNNING, STARTING } from "./phases.ts";
@@ -26,8 +25,8 @@ export function checkInvariants({
   engine: Engine;
 }): void {
   const hosts = model.hosts.length;
-  const cpu = Float64Array.from(model.hosts, (host) => heldByStoppedVms(host).cpu);
-  const memory = Float64Array.from(model.hosts, (host) => heldByStoppedVms(host).memory);
+  const cpu = Float64Array.from(state.heldCpu);
+  const memory = Float64Array.from(state.heldMemory);
   const count = new Int32Array(hosts);
   for (let instance = 0; instance < model.instances.length; instance++) {
     const { name } = model.instances[instance];

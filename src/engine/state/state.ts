@@ -9,7 +9,7 @@ import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 import { ShortLists } from "../../kernel/short-lists.ts";
 import { StackSet } from "../../kernel/stack-set.ts";
-import { heldByStoppedVms } from "../../model/hosts.ts";
+import { heldByStoppedVms, type StoppedVm } from "../../model/hosts.ts";
 import {
   type GroupRecovery,
   type InstanceGroup,
@@ -46,6 +46,9 @@ export class ClusterState extends HostState {
    */
   readonly reservedCpu: Float64Array;
   readonly reservedMemory: Float64Array;
+  /** The cores and bytes that stopped VMs hold on each host. */
+  readonly heldCpu: Float64Array;
+  readonly heldMemory: Float64Array;
   /** The configured vCPUs of all instances on each host. `allocatedMemory` holds their configured bytes. */
   readonly allocatedCpu: Float64Array;
   readonly allocatedMemory: Float64Array;
@@ -148,6 +151,8 @@ export class ClusterState extends HostState {
     this.hostJournal = arrays.journal(hosts);
     this.reservedCpu = this.hostJournal.float64();
     this.reservedMemory = this.hostJournal.float64();
+    this.heldCpu = this.hostJournal.float64();
+    this.heldMemory = this.hostJournal.float64();
     this.allocatedCpu = this.hostJournal.float64();
     this.placedCpu = this.hostJournal.float64();
     this.placedCpuOfGroup = Float64Array.from(model.groups, (group) =>
@@ -191,8 +196,8 @@ export class ClusterState extends HostState {
     this.totals = new ClusterTotals(model, arrays);
     for (let host = 0; host < hosts; host++) {
       const held = heldByStoppedVms(model.hosts[host]);
-      this.reservedCpu[host] = held.cpu;
-      this.reservedMemory[host] = held.memory;
+      this.reservedCpu[host] = this.heldCpu[host] = held.cpu;
+      this.reservedMemory[host] = this.heldMemory[host] = held.memory;
       if (model.hosts[host].joins !== undefined) this.hostPhase[host] = HOST_ABSENT;
       else this.hostJoined(host);
       this.hostChanged(host);
@@ -302,6 +307,24 @@ export class ClusterState extends HostState {
     this.index(host);
     this.numa?.switchedToTarget(instance);
     this.instanceChanged(instance);
+  }
+
+  moveStoppedVm({ reservedCpu, reservedMemory }: StoppedVm, source: number, target: number): void {
+    this.hold(
+      source,
+      -Math.min(reservedCpu, this.heldCpu[source]),
+      -Math.min(reservedMemory, this.heldMemory[source]),
+    );
+    this.hold(target, reservedCpu, reservedMemory);
+  }
+
+  private hold(host: number, cpu: number, memory: number): void {
+    this.hostJournal.changing(host);
+    this.heldCpu[host] += cpu;
+    this.heldMemory[host] += memory;
+    this.reservedCpu[host] += cpu;
+    this.reservedMemory[host] += memory;
+    this.updateCapacity(host);
   }
 
   /** Makes `instance` the first in the list of its host, so that it is the first to migrate or restart. */

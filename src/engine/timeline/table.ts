@@ -301,6 +301,28 @@ export const EVENT_TABLE = {
     WARNING,
   ),
   "replacement waits for quorum": nodes("{is|are} not replaced, because etcd would lose its quorum", WARNING),
+  "withheld for reserve": hosts("{is|are} not evacuated, because no reserved host is left", WARNING),
+  "stopped VM evacuated": hosts("{has a stopped VM|have stopped VMs} evacuated", QUIET),
+  "evacuation failed by storage": instances(
+    "{stays|stay} off, because the storage was down during {its evacuation|their evacuations}",
+    WARNING,
+  ),
+  "evacuation failed by host return": instances(
+    "{stays|stay} off, because {its|their} host returned before {its evacuation|their evacuations}",
+    WARNING,
+  ),
+  "evacuation failed by race": instances(
+    "{stays|stay} off, because two members of an anti-affinity group were evacuated to one host",
+    WARNING,
+  ),
+  "evacuation failed by reserved host": instances(
+    "{stays|stay} off, because the reserved host cannot take {it|them}",
+    WARNING,
+  ),
+  "migration refused by race": instances(
+    "{fails|fail} to migrate, because another member of {its|their} anti-affinity group is moving to the same host",
+    WARNING,
+  ),
 };
 
 export type TimelineEvent = keyof typeof EVENT_TABLE;

@@ -10,7 +10,7 @@ import { NONE } from "../../kernel/none.ts";
 import type { StorageHostChange } from "../../model/datastores.ts";
 import { EFFECTS, type Effect } from "../../model/effects.ts";
 import { isDefragmentation } from "../../model/failures.ts";
-import type { WithheldBy } from "../../model/policies/recovery.ts";
+import type { EvacuationFailure, WithheldBy } from "../../model/policies/recovery.ts";
 import type { SilentVoter } from "../../model/quorums.ts";
 import { NO_TARGET, OBSTACLES, type Obstacle } from "../mechanisms/changes/obstacles.ts";
 import type { Context } from "../mechanisms/context.ts";
@@ -168,6 +168,10 @@ export class Timeline extends TimelineRows {
 
   override verdictWithheld(host: number, reason: WithheldBy): void {
     this.add(`withheld for ${reason}`, host);
+  }
+
+  override evacuationFailed(instance: number, reason: EvacuationFailure): void {
+    this.addLostInstance(`evacuation failed by ${reason}`, instance);
   }
 
   override drainBlocked(host: number, obstacle: Obstacle, blocker: number): void {

@@ -26,6 +26,8 @@ export interface Format {
   readonly unusedNote: UnusedInputCode;
   readonly knowsTable?: (table: Pick<InputTable, "file" | "sheet" | "header">) => boolean;
   readonly knowsListing?: (listing: Listing) => boolean;
+  /** Returns true if only the name of its file says what a listing is about, so equal files are no copies. */
+  readonly isNamedByFile?: (listing: Listing) => boolean;
   /**
    * Returns true for a companion item, which the format takes from any file, but only if it recognizes at
    * least one listing of the import. For example, pods are of no use without their workloads.

@@ -5,6 +5,7 @@ import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import { type InventoryCluster, type InventoryHost, type InventoryRule, MIB, type Vm } from "../inventory.ts";
 import { addFact, limitHosts } from "../restrictions.ts";
+import type { NodeInventory } from "./openstack-inventories.ts";
 import type { Flavor, Hypervisor, Server } from "./openstack-lists.ts";
 
 /** A server in the export. `host` holds the resources of the server, even while the server is stopped. */
@@ -66,12 +67,13 @@ export function checkServer(
 /**
  * Records the capacity that is in use on each host beyond its running servers. Stopped servers keep their
  * resources, and the usage that a hypervisor reports also includes its reserve and servers that the list
- * omits.
+ * omits. The usage in an inventory does not include the reserve.
  */
 export function recordHeldCapacity(
   hypervisors: ReadonlyMap<InventoryHost, Hypervisor>,
+  inventories: ReadonlyMap<InventoryHost, NodeInventory>,
   servers: readonly ListedServer[],
-  reservedMemory: number,
+  defaultReserve: number,
 ): void {
   const serversOn = new Map(grouped(servers, ({ host }) => host));
   for (const host of new Set([...hypervisors.keys(), ...serversOn.keys()])) {
@@ -83,9 +85,13 @@ export function recordHeldCapacity(
       const isComparable = own.every(({ vm, runs }) => !runs || vm[kind] !== undefined);
       return isComparable ? Math.max(0, reported - sumBy(own, ({ vm }) => vm[kind])) : 0;
     };
+    const { cpu, memory } = inventories.get(host) ?? {};
+    const usedMemory = memory
+      ? (memory.used ?? mebibytes - memory.reserved) * MIB
+      : mebibytes * MIB - defaultReserve;
     host.unlisted = {
-      cpu: unlisted("cpu", vcpus),
-      memory: unlisted("memory", mebibytes * MIB - reservedMemory),
+      cpu: unlisted("cpu", cpu?.used ?? vcpus - (cpu?.reserved ?? 0)),
+      memory: unlisted("memory", usedMemory),
     };
     host.stopped = own.filter(({ runs }) => !runs).map(({ vm: { cpu, memory } }) => ({ cpu, memory }));
   }
@@ -140,6 +146,7 @@ export function checkSourceHosts({ facts }: InventoryCluster, servers: readonly 
         text: `Stopped servers stay on ${host.name}, so nobody can start ${namesOf(stopped)} while that host is off.`,
         hosts: [host],
         isRemark: true,
+        step: "drain",
       });
   }
 }
@@ -214,7 +221,7 @@ export function limitByAggregates(
  */
 export function checkServerGroup(
   cluster: InventoryCluster,
-  { name, kind, mostPerHost = 1 }: InventoryRule,
+  { name, kind, mostPerHost = 1, isLimitUnknown }: InventoryRule,
   members: readonly ListedServer[],
 ): void {
   const running = members.filter(({ runs }) => runs).map(({ vm }) => vm);
@@ -240,7 +247,7 @@ export function checkServerGroup(
       sparesRunningVms: true,
       accepts: (host) => {
         const count = stoppedOn.get(host)?.length ?? 0;
-        return count === 0 || (count >= mostPerHost ? false : undefined);
+        return count === 0 || (count >= mostPerHost && !isLimitUnknown ? false : undefined);
       },
       unless: "the group's limit per host leaves room beside the stopped members",
     });

@@ -40,6 +40,7 @@ function listOf<T>(mark: (item: RawMap) => boolean, shape: z.ZodType<T>) {
 export const HYPERVISORS = listOf(
   (item) => "Hypervisor Hostname" in item,
   z.object({
+    ID: id.optional(),
     "Hypervisor Hostname": z.string(),
     "Hypervisor Type": text,
     State: text,

@@ -1,6 +1,6 @@
 /**
  * Reads the output of `openstack ... list --long -f json` for hypervisors, servers, flavors, server groups,
- * aggregates and compute services. All files together describe one cloud.
+ * aggregates and compute services, and Placement's inventories. All files together describe one cloud.
  */
 
 import { basename } from "node:path";
@@ -38,6 +38,7 @@ import {
   recordHeldCapacity,
   STOPPED_STATES,
 } from "./openstack-checks.ts";
+import { addInventories, isInventoryRow } from "./openstack-inventories.ts";
 import {
   AGGREGATES,
   FLAVORS,
@@ -70,7 +71,9 @@ export const openstack: Format = {
   title: "OpenStack",
   unusedNote: "not-used-openstack",
   knowsListing: ({ items }) =>
-    [HYPERVISORS, SERVERS, FLAVORS, GROUPS, AGGREGATES, SERVICES].some(({ mark }) => items.some(mark)),
+    [HYPERVISORS, SERVERS, FLAVORS, GROUPS, AGGREGATES, SERVICES].some(({ mark }) => items.some(mark)) ||
+    items.some(isInventoryRow),
+  isNamedByFile: ({ items }) => items.some(isInventoryRow),
   irrelevant: [
     {
       reason: "Addresses, owners and descriptions do not affect placement or recovery.",
@@ -90,8 +93,13 @@ export const openstack: Format = {
       reason: "The power state of a server follows from its status.",
       fields: ["Power State"],
     },
+    {
+      reason: "Nova sets the units of an inventory from its total.",
+      fields: ["min_unit", "max_unit", "step_size"],
+    },
   ],
-  read({ listings, emptyFiles }, inventory) {
+  read(files, inventory) {
+    const { listings, emptyFiles } = files;
     const cluster = addCluster(inventory, {
       name: "cloud",
       platform: "openstack",
@@ -119,12 +127,16 @@ export const openstack: Format = {
       cloud,
       servers.map(({ vm }) => vm),
     );
-    recordHeldCapacity(hypervisors, servers, platformDefaultsOf("openstack").hosts.any.reserved?.memory ?? 0);
+    const inventories = addInventories(files, hypervisors, inventory);
+    const defaultReserve = platformDefaultsOf("openstack").hosts.any.reserved?.memory ?? 0;
+    recordHeldCapacity(hypervisors, inventories, servers, defaultReserve);
+    noteRatios(cloud);
     noteStoppedServers(cloud, servers);
     limitByHypervisorType(cluster, hypervisors);
     addServices(cloud);
     checkSourceHosts(cluster, servers);
     addAggregates(cloud, servers);
+    unpinZones(cloud);
     cluster.rules = rulesOf(cloud, servers);
     recordLists(cloud, servers, emptyFiles);
     addNote(
@@ -153,6 +165,25 @@ function recordLists(
     zones: zones.size === 1 || cluster.vms.every(({ isPinnedToZone }) => isPinnedToZone !== undefined),
     flavors: servers.every(({ runs, flavor }) => !runs || flavor?.Properties),
   });
+}
+
+function noteRatios({ cluster, inventory }: Cloud): void {
+  const ratios = cluster.hosts.flatMap(({ allocationRatios }) => allocationRatios ?? []);
+  const unknown = cluster.hosts.filter(({ allocationRatios }) => allocationRatios === undefined);
+  addNote(inventory, "unknown-allocation-ratios", unknown);
+  if (new Set(ratios.map(({ cpu, memory }) => `${cpu} ${memory}`)).size > 1)
+    addGeneralNote(inventory, "unequal-allocation-ratios");
+}
+
+/**
+ * Lets the servers of an estate leave their zones, unless the export says that they are pinned. The zone of a
+ * server is only that of its host. `whatif` tries both cases instead.
+ */
+function unpinZones({ cluster, inventory }: Cloud): void {
+  if (inventory.keepsLiveState || new Set(cluster.hosts.map(({ place }) => place.zone)).size < 2) return;
+  const unknown = cluster.vms.filter(({ isPinnedToZone }) => isPinnedToZone === undefined);
+  for (const vm of unknown) vm.isPinnedToZone = false;
+  addNote(inventory, "assumed-unpinned-zones", unknown);
 }
 
 function noteStoppedServers({ inventory }: Cloud, servers: readonly ListedServer[]): void {
@@ -344,7 +375,7 @@ function checkUsedVcpus({ listings, inventory }: Cloud, servers: readonly Vm[]):
 
 function rulesOf({ listings, cluster, inventory }: Cloud, servers: readonly ListedServer[]): InventoryRule[] {
   const serverWithId = new Map(servers.map((each) => [each.server.ID, each]));
-  const [withoutMembers, incomplete, limited]: { name: string }[][] = [[], [], []];
+  const [withoutMembers, incomplete, limited, shared]: { name: string }[][] = [[], [], [], []];
   const groups = lastOfEach(GROUPS.in(listings), ({ ID }) => ID, "server group", inventory);
   const rules = groups.flatMap(({ Name: name, Policy, Policies, Rules, Members }): InventoryRule[] => {
     if (Members === undefined) {
@@ -354,15 +385,18 @@ function rulesOf({ listings, cluster, inventory }: Cloud, servers: readonly List
     const members = Members.flatMap((id) => serverWithId.get(id) ?? []);
     if (members.length < Members.length) incomplete.push({ name });
     const [policy = ""] = [...Policy, ...Policies];
-    const mostPerHost = Number(new Map(Rules).get("max_server_per_host"));
-    const mayShareHosts = mostPerHost > 1;
-    if (mayShareHosts) limited.push({ name });
+    const stated = new Map(Rules).get("max_server_per_host");
+    const isLimitUnknown = policy === "anti-affinity" && stated === undefined && shareHosts(members);
+    const mostPerHost = Number(stated ?? 1);
+    const mayShareHosts = mostPerHost > 1 || isLimitUnknown;
+    if (mayShareHosts) (isLimitUnknown ? shared : limited).push({ name });
     const isSoft = policy.startsWith("soft");
     const rule: InventoryRule = {
       name,
       kind: policy.endsWith("anti-affinity") ? "apart" : "together",
       must: !isSoft && !mayShareHosts,
       mostPerHost: mayShareHosts && !isSoft ? mostPerHost : undefined,
+      ...(isLimitUnknown && { isLimitUnknown }),
       vms: members.filter(({ runs }) => runs).map(({ vm }) => vm),
     };
     if (!isSoft) checkServerGroup(cluster, rule, members);
@@ -373,5 +407,11 @@ function rulesOf({ listings, cluster, inventory }: Cloud, servers: readonly List
   addNote(inventory, "openstack-missing-rule-members", withoutMembers);
   addNote(inventory, "missing-group-servers", incomplete);
   addNote(inventory, "softened-server-groups", limited);
+  addNote(inventory, "unknown-group-limits", shared);
   return rules;
+}
+
+function shareHosts(members: readonly ListedServer[]): boolean {
+  const hosts = members.flatMap(({ host }) => host ?? []);
+  return new Set(hosts).size < hosts.length;
 }

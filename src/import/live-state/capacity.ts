@@ -40,14 +40,13 @@ interface Capacity {
    * The description of a host without room, as the words after "is", such as "too full by real memory use".
    */
   readonly whyFull?: string;
+  readonly whyCpuFull?: string;
 }
 
 /** The share of its memory up to which a host is taken to work without swapping. It is an assumption. */
 const SAFE_USE = 0.9;
-/**
- * Nova's default allocation ratios since 2023.1, which are lower than those before (nova/conf/compute.py).
- */
-const NOVA_RATIOS = { cpu: 4, memory: 1 };
+/** An allocation ratio that stands for no limit. It is finite, because the weighers compare free capacity. */
+const ANY_RATIO = 1000;
 
 const AS_IN_ESTATE: Claims = { ofHost: () => ({}), ofVm: () => ({}) };
 
@@ -55,10 +54,13 @@ const AS_IN_ESTATE: Claims = { ofHost: () => ({}), ofVm: () => ({}) };
  * Applies the cautious estimate of a cluster's capacity to the draft, and records the lenient ones as
  * assumptions that can be lifted. Returns the wording for a full host.
  */
-export function addCapacity(draft: SiteDraft, cluster: ClusterDraft): Pick<Capacity, "whyFull"> {
+export function addCapacity(
+  draft: SiteDraft,
+  cluster: ClusterDraft,
+): Pick<Capacity, "whyFull" | "whyCpuFull"> {
   const capacity = capacityOf(draft.model, cluster);
   if (capacity === undefined) return {};
-  const { cautious, lenient = [], whyFull } = capacity;
+  const { cautious, lenient = [], ...wording } = capacity;
   const changesOf = claimChanges(draft.model, cluster);
   for (const { unless, ...claims } of lenient) {
     const lifted = changesOf(claims);
@@ -67,7 +69,7 @@ export function addCapacity(draft: SiteDraft, cluster: ClusterDraft): Pick<Capac
   const { hosts, groups } = changesOf(cautious);
   for (const [index, host] of hosts) draft.model.hosts[index] = host;
   for (const [index, group] of groups) draft.model.groups[index] = group;
-  return { whyFull };
+  return wording;
 }
 
 interface ClaimChanges {
@@ -173,42 +175,53 @@ function byMemoryUse({ source: { vms, facts } }: ClusterDraft): Capacity {
 }
 
 /**
- * Returns the capacity of an OpenStack cluster. No export has Nova's allocation ratios, so each is assumed to
- * be Nova's default or the current ratio of the fullest host, whichever is higher.
+ * Returns the capacity of an OpenStack cluster. A host without an inventory is certain to allow only the
+ * ratios that the fullest host has now, and at least 1.
  */
 function byAllocationRatios(model: Model, { source, hosts }: ClusterDraft): Capacity {
   const vmsOn = new Map(grouped(source.vms, ({ host }) => host));
+  const allocatedOn = (host: InventoryHost, { stopped = [] }: Host, kind: keyof Amounts): number =>
+    sumBy([...(vmsOn.get(host) ?? []), ...stopped], (vm) => vm[kind]);
+  const offeredBy = (host: InventoryHost, modeled: Host, kind: keyof Amounts): number =>
+    host.allocatable?.[kind] ?? modeled[kind === "cpu" ? "cores" : kind];
+  const unknown = [...hosts].filter(([{ allocationRatios, isAssumed }]) => !allocationRatios && !isAssumed);
   const [cpu, memory] = (["cpu", "memory"] as const).map((kind) => {
-    const fullest = maxOf([...hosts], ([host, index]) => {
-      const vms = [...(vmsOn.get(host) ?? []), ...(model.hosts[index].stopped ?? [])];
-      const allocated = sumBy(vms, (vm) => vm[kind]);
-      return allocated / model.hosts[index][kind === "cpu" ? "cores" : kind];
-    });
-    return Math.max(NOVA_RATIOS[kind], fullest);
+    const ratioOf = ([host, index]: [InventoryHost, number]): number =>
+      allocatedOn(host, model.hosts[index], kind) / offeredBy(host, model.hosts[index], kind);
+    return Math.max(1, maxOf(unknown, ratioOf));
   });
-  const at = (ratios: typeof NOVA_RATIOS): Claims => {
-    const ofVm = (vm: Amounts): Pick<InstanceGroup, "reservedCpu" | "reservedMemory"> => ({
-      reservedCpu: (vm.cpu ?? 0) / ratios.cpu,
-      reservedMemory: (vm.memory ?? 0) / ratios.memory,
-    });
-    return {
-      ofVm,
-      ofHost: (_, { stopped }) => ({ stopped: stopped?.map((vm) => ({ ...vm, ...ofVm(vm) })) }),
-    };
-  };
+  const ofVm = (vm: Amounts): Pick<InstanceGroup, "reservedCpu" | "reservedMemory"> => ({
+    reservedCpu: vm.cpu ?? 0,
+    reservedMemory: vm.memory ?? 0,
+  });
+  const at = (ratios: Required<Amounts>): Claims => ({
+    ofVm,
+    ofHost: (host, modeled) => {
+      // A host keeps its servers when its ratio is lowered.
+      const capacityOf = (kind: keyof Amounts): number =>
+        Math.max(
+          offeredBy(host, modeled, kind) * (host.allocationRatios ?? ratios)[kind],
+          allocatedOn(host, modeled, kind),
+        );
+      const stopped = modeled.stopped?.map((vm) => ({ ...vm, ...ofVm(vm) }));
+      return { cores: capacityOf("cpu"), memory: capacityOf("memory"), stopped };
+    },
+  });
   // If no host's memory is overcommitted now, there is no reason to assume that the cloud allows memory
   // overcommitment.
-  const isOvercommitted = memory > NOVA_RATIOS.memory;
-  const assumed = `${Number(cpu.toFixed(1))} for vCPUs${isOvercommitted ? ` and ${Number(memory.toFixed(2))} for memory` : ""}`;
+  const isOvercommitted = memory > 1;
+  const shown = `${Number(cpu.toFixed(2))} for vCPUs${isOvercommitted ? ` and ${Number(memory.toFixed(2))} for memory` : ""}`;
+  const lenient = {
+    ...at({ cpu: ANY_RATIO, memory: isOvercommitted ? ANY_RATIO : 1 }),
+    unless: `Nova's allocation ratio is above ${shown}, which "openstack resource provider inventory list" would tell`,
+  };
+  const condition = isOvercommitted || unknown.length === 0 ? "" : " if memory is not overcommitted";
+  const remark = source.facts.hasStoppedServers ? " (stopped servers count)" : "";
   return {
     cautious: at({ cpu, memory }),
-    lenient: [
-      {
-        ...at({ cpu: Infinity, memory: isOvercommitted ? Infinity : memory }),
-        unless: `Nova's allocation ratio is higher than the assumed ${assumed}`,
-      },
-    ],
-    whyFull: `too full${isOvercommitted ? "" : " if memory is not overcommitted"}${source.facts.hasStoppedServers ? " (stopped servers count)" : ""}`,
+    lenient: unknown.length > 0 ? [lenient] : [],
+    whyFull: `too full${condition}${remark}`,
+    whyCpuFull: `short of vCPUs${remark}`,
   };
 }
 

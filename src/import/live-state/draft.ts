@@ -41,7 +41,8 @@ export interface ClusterDraft {
  * state.
  */
 export class SiteDraft implements LiveSite {
-  readonly model: Omit<Model, "groups"> & {
+  readonly model: Omit<Model, "groups" | "clusters"> & {
+    clusters: Model["clusters"];
     hosts: Host[];
     groups: InstanceGroup[];
     instances: Instance[];

@@ -13,6 +13,8 @@ import type { ClusterDraft, SiteDraft } from "./draft.ts";
  * maintenance although the API calls them optional, but VMware does not document this.
  */
 const UNLESS_DRS_YIELDS = "DRS or an administrator breaks the rule";
+const UNLESS_SERVERS_SHARE =
+  'its group has a max_server_per_host, as two members on one host suggest and "openstack server group show" would tell';
 
 export function addRules(draft: SiteDraft, cluster: ClusterDraft): void {
   const { platform, rules } = cluster.source;
@@ -49,7 +51,7 @@ function describeHostRule(
 function addAntiAffinity(
   { model, assumptions }: SiteDraft,
   { hosts, index: cluster }: ClusterDraft,
-  { name, must, byZone, domainOf, selectsOwnPod, mostPerHost }: InventoryRule,
+  { name, must, byZone, domainOf, selectsOwnPod, mostPerHost, isLimitUnknown }: InventoryRule,
   instances: readonly number[],
   isAssumed: boolean,
 ): void {
@@ -77,6 +79,7 @@ function addAntiAffinity(
     return { ...site, model: { ...site.model, rules } };
   };
   if (isAssumed) assumptions.push({ check: "rules", unless: UNLESS_DRS_YIELDS, lift });
+  if (isLimitUnknown) assumptions.push({ check: "rules", unless: UNLESS_SERVERS_SHARE, lift });
 }
 
 function addAffinityGroup({ model, assumptions }: SiteDraft, group: AffinityGroup, isAssumed: boolean): void {

@@ -111,9 +111,54 @@ export const OPENSTACK_NOTES = {
     noun: "stopped server",
     affects: ["estimate", "sizing"],
     isListedLate: true,
-    text: (subject) => `The evacuation of ${subject}, which would take room on other hosts.`,
+    text: (subject) =>
+      `The evacuation of ${subject} by responders, which would take room on other hosts. Masakari's is simulated.`,
     remedy: "Shelve or delete the servers.",
     isRemedyUnprinted: true,
+  },
+  "unknown-allocation-ratios": {
+    kind: "assumed",
+    objects: "host",
+    affects: ["estimate", "sizing"],
+    text: (subject) => `The allocation ratios of ${subject}, which decide how many servers can fail over.`,
+    remedy:
+      'Save "openstack resource provider inventory list ID -f json" for each hypervisor, in a file with its name.',
+    key: "overcommit",
+  },
+  "unequal-allocation-ratios": {
+    kind: "rounded",
+    objects: "none",
+    affects: ["estimate", "sizing"],
+    text: () =>
+      "The hosts have different allocation ratios. All get the lowest that the running servers allow.",
+    remedy: null,
+  },
+  "unmatched-inventories": {
+    kind: "check",
+    objects: "file",
+    affects: ["estimate", "sizing"],
+    text: (subject) =>
+      `The inventories in ${subject} cannot be matched to their hypervisors, and are ignored.`,
+    remedy: "Save each inventory in a file with the name or the ID of its hypervisor.",
+  },
+  "assumed-unpinned-zones": {
+    kind: "assumed",
+    objects: "VM",
+    noun: "server",
+    affects: ["estimate", "sizing"],
+    text: (subject) =>
+      `Allowed ${subject} to restart in any zone, although a server that was created in a zone cannot leave it.`,
+    remedy: 'Export "openstack --os-compute-api-version 2.96 server list --all-projects --long -f json".',
+    groupKeys: ["in"],
+  },
+  "unknown-group-limits": {
+    kind: "assumed",
+    objects: "other",
+    noun: "server group",
+    affects: ["estimate", "sizing"],
+    text: (subject) =>
+      `Members of ${subject} share a host, which suggests a max_server_per_host. The anti-affinity is treated as soft.`,
+    remedy: null,
   },
   "openstack-host-devices": {
     gapName: "host-devices",

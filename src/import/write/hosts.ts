@@ -46,6 +46,7 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
       host.network,
       domains.needsOf(host),
       context.keepsLiveState && [host.cores, host.memory],
+      ...(host.allocationRatios ? [host.allocatable] : []),
     ]),
   ).map(([, hosts]) => {
     const [first] = hosts;
@@ -116,9 +117,10 @@ function withheldFromVms(hosts: readonly InventoryHost[], kind: keyof Size, keep
 
 /**
  * Returns the bytes that OpenStack hosts reserve beyond the default: the unexplained usage that all `hosts`
- * have, up to half of their `memory`.
+ * have, up to half of their `memory`. An inventory states the reserve instead.
  */
 function extraReserveOf(hosts: readonly InventoryHost[], memory: number): number {
+  if (hosts[0].allocationRatios) return 0;
   return hosts.reduce((least, { unlisted }) => Math.min(least, unlisted?.memory ?? 0), memory / 2);
 }
 

@@ -55,27 +55,45 @@ export function overcommitSettingsOf(
   const raised = (["cpu", "memory"] as const).flatMap((kind) => {
     const usual = platformDefaultsOf(cluster.platform).overcommit[kind];
     const used = overcommitRatio(cluster, hosts, instances, kind);
-    // The exports do not contain the overcommit limits, so choose them. Keep the platform's default if the
-    // VMs fit within it. Otherwise, take the smallest of `RATIOS` that leaves 25 % headroom above the current
-    // overcommit ratio.
-    const limit =
-      (used <= usual ? usual : (RATIOS.find((ratio) => ratio >= HEADROOM * used) ?? Infinity)) *
-      RELAXATION_FACTORS[cluster.relaxations];
+    const limit = overcommitLimitOf(cluster, kind, usual, used) * RELAXATION_FACTORS[cluster.relaxations];
     return limit === usual ? [] : [[kind, Number.isFinite(limit) ? roundToThreeDigits(limit) : "unlimited"]];
   });
   const limitsUse = cluster.facts.isMemoryUseKnown && cluster.vms.length > 0 && !context.keepsLiveState;
   const overcommit: ClusterSetting = [
     "overcommit",
     { ...Object.fromEntries(raised), used: limitsUse ? 1 : undefined },
-    raised.length > 0
-      ? "assumed, because the running VMs exceed the platform's default limit"
-      : "assumed: no drain makes a host swap",
+    overcommitRemarkOf(cluster, raised.length > 0),
   ];
   return [
     ...spareOf(cluster),
     ...(raised.length > 0 || limitsUse ? [overcommit] : []),
     ...activeMemoryOf(cluster, overcommitRatio(cluster, hosts, instances, "memory")),
   ];
+}
+
+/**
+ * Returns the lowest allocation ratio of the hosts, but at least the ratio that is `used` now. A host without
+ * one has the platform's `usual` ratio if the VMs fit within it, and otherwise one of `RATIOS` with headroom.
+ */
+function overcommitLimitOf(
+  { hosts }: InventoryCluster,
+  kind: "cpu" | "memory",
+  usual: number,
+  used: number,
+): number {
+  const assumed = used <= usual ? usual : (RATIOS.find((ratio) => ratio >= HEADROOM * used) ?? Infinity);
+  if (!hosts.some(({ allocationRatios }) => allocationRatios)) return assumed;
+  const lowest = hosts
+    .filter(({ isAssumed }) => !isAssumed)
+    .reduce((least, { allocationRatios }) => Math.min(least, allocationRatios?.[kind] ?? assumed), Infinity);
+  return used <= lowest ? lowest : roundToThreeDigits(used, Math.ceil);
+}
+
+function overcommitRemarkOf({ hosts }: InventoryCluster, isChanged: boolean): string {
+  if (!isChanged) return "assumed: no drain makes a host swap";
+  return hosts.some(({ allocationRatios }) => allocationRatios)
+    ? "from the inventories of Placement"
+    : "assumed, because the running VMs exceed the platform's default limit";
 }
 
 /**

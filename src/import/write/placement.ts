@@ -70,17 +70,23 @@ export function placementOf(
     context,
     "ignored-zones",
     limits === undefined && !isOnePerZone
-      ? pinned.filter(({ zone }) => zone !== undefined && zones.has(zone))
+      ? pinned.filter((vm) => vm.zone !== undefined && zones.has(vm.zone))
       : [],
     { machines: vms },
   );
+  // VMs that may leave their zones still start in them.
+  const zone = ownZone && domains.placeOf(ownZone[0], "zone");
+  const isFree = limits === undefined && pinned.length === 0 && zones.has(vms[0].zone);
+  const startsInZone = isFree && zone !== undefined ? [{ [zone]: vms.length }] : [];
+  const startsOnHosts = input.keepsCurrentHosts || (isFree && zone === undefined);
+  const starts = startsOnHosts ? currentHosts(context, vms, bound) : startsInZone;
   const written = {
     ...(isOnePerZone
       ? { apart: "zone" }
       : rule && (vms.length > 1 || rule.selectsOwnPod) && apartBy(context, rule, vms.length, places)),
-    in: scalarOrList([...only, ...(input.keepsCurrentHosts ? currentHosts(context, vms, bound) : [])]),
+    in: scalarOrList([...only, ...starts]),
   };
-  return { allowed, zone: ownZone && domains.placeOf(ownZone[0], "zone"), written };
+  return { allowed, zone, written };
 }
 
 /**

@@ -23,6 +23,11 @@ export interface PlacementPolicy {
    * - "fixed-host": they never leave their first host.
    */
   readonly affinity: "moves-together" | "ignored-on-restart" | "one-at-a-time" | "fixed-host";
+  /**
+   * The seconds from the scheduler's choice of a host until that host checks required anti-affinity. Infinity
+   * means that no such check is needed, because the scheduler counts the moves in progress.
+   */
+  readonly lateCheckAfter?: number;
   /** The maximum number of instances on one host. */
   readonly maxPerHost: number;
   /** The memory that the platform reserves for each instance in addition to the guest's, in bytes. */

@@ -2,7 +2,13 @@
 import type { Distribution } from "../../kernel/distributions.ts";
 
 /** The reason why the platform does not declare a failed host dead. */
-export type WithheldBy = "health" | "upgrade" | "controller" | "power" | "report" | "disabled";
+export type WithheldBy = "health" | "upgrade" | "controller" | "power" | "report" | "disabled" | "reserve";
+
+/**
+ * Why an evacuation has failed for good: the storage was down, the failed host came back first, another
+ * member of the anti-affinity group chose the same host, or the reserved host refused the instance.
+ */
+export type EvacuationFailure = "storage" | "host return" | "race" | "reserved host";
 
 export interface RecoveryPolicy {
   /**
@@ -154,6 +160,16 @@ export interface RecoveryPolicy {
    * operator.
    */
   readonly whenNoRoom: "wait" | "operator";
+  /** Whether a restart that fails for lack of storage is left to an operator, without any retry. */
+  readonly failsWithoutStorage?: boolean;
+  /** Whether the return of a failed host ends its evacuation, so that its remaining instances stay off. */
+  readonly stopsWhenHostReturns?: boolean;
+  /** Whether the stopped VMs of a dead host are moved too, before its running ones. */
+  readonly evacuatesStopped?: boolean;
+  /**
+   * Whether dedicated failover hosts, if there are any, are the only targets, and each serves one failure.
+   */
+  readonly usesReservedHosts?: boolean;
   /**
    * How HA chooses the host for a restart or a drain: by the placement policy, or by the number of guests,
    * counting either all of them or only those with HA.

@@ -1,6 +1,7 @@
 /** The output of `quorate replay`: a table of outages, then the timeline of each selected incident. */
 
 import { EVENTS_MAX, type IncidentEvents, type ReplaySelection } from "../../analysis/replay/selection.ts";
+import type { TimelineEvent } from "../../engine/timeline/table.ts";
 import type { Model } from "../../model/model.ts";
 import type { ReplayedIncident, ReplayedOutage, ReplayOverview } from "../../runner/replay/replay.ts";
 import { causeDisplayName } from "../../text/format/cause-name.ts";
@@ -148,6 +149,14 @@ function omissions({ omittedIncidents, omittedDelays, cutAt }: ReplaySelection):
   ].filter((note) => note !== false);
 }
 
+const WHY_LEFT: Partial<Record<TimelineEvent, string>> = {
+  "evacuation failed by storage": "the storage was down during the evacuation",
+  "evacuation failed by host return": "the host returned during its evacuation",
+  "evacuation failed by race": "members of an anti-affinity group were evacuated to one host",
+  "evacuation failed by reserved host": "the reserved host could not take every instance",
+  "withheld for reserve": "no reserved host was left",
+};
+
 /** Summarizes an incident above its timeline. `firstEvent` is the first listed event's time, in seconds. */
 function incidentSummary(
   model: Model,
@@ -170,6 +179,7 @@ function incidentSummary(
     "Time to full recovery": impact && recovery,
     "Causal chain": chain.length > 2 ? chain.join(" › ") : "",
     "Last to recover": outages.length === 0 ? "" : lastToRecover(model, longestOf(outages), byIncident),
+    "Left to responders": failedEvacuations(byIncident.find((each) => each.incident === incident)),
     "Contributing incidents": incidentList(contributing),
     "Other incidents in progress": incidentList(concurrent),
   };
@@ -201,6 +211,12 @@ function lastToRecover(
   const [{ part }] = returned;
   const real = instances.find(({ name }) => name === part)?.realName;
   return `${part}${real === undefined ? "" : ` (${real})`}, which ended the outage`;
+}
+
+/** Says why the platform has given up on the instances of an incident, if it has. */
+function failedEvacuations({ events = [] }: Partial<IncidentEvents> = {}): string {
+  const failures = events.filter(({ event }) => event in WHY_LEFT);
+  return [...new Set(failures.map(({ event }) => WHY_LEFT[event]))].join("; ");
 }
 
 /** Lists what an incident took down, such as `1 host, 4 instances, api (down for 8 min)`, if anything. */

@@ -373,7 +373,7 @@ export function placeNamedVms({ scenario, names, instances, groups, clusters }: 
   for (const { vm, instance } of hasScript ? names.listedVms() : names.selectedVms()) {
     const { group, beginsOn } = instances[instance];
     const hosts = names.indicesOf(`${clusters[groups[group].cluster].name}/${vm.host}`, ["host"]);
-    if (beginsOn === undefined && vm.host !== undefined && hosts.length === 1)
+    if (vm.host !== undefined && hosts.length === 1 && (beginsOn?.includes(hosts[0]) ?? true))
       instances[instance] = { ...instances[instance], beginsOn: hosts };
   }
 }

@@ -149,6 +149,10 @@ export const POLICY_SETTINGS: PolicySettings = {
       ["wait", "operator"],
       "action if no host has capacity for an instance: wait, or leave it to an operator",
     ),
+    failsWithoutStorage: does("a restart that lacks storage is left to an operator, without a retry"),
+    stopsWhenHostReturns: does("the return of a host ends its evacuation, and the other instances stay off"),
+    evacuatesStopped: does("the stopped VMs of a failed host are moved too, before its running ones"),
+    usesReservedHosts: does("each dedicated failover host takes one failed host, and no other host is used"),
     choosesHost: which(
       ["by-placement", "fewest-guests", "fewest-ha-guests"],
       "how HA chooses the host for a restart or a drain",
@@ -198,6 +202,9 @@ export const POLICY_SETTINGS: PolicySettings = {
     affinity: which(
       ["moves-together", "ignored-on-restart", "one-at-a-time", "fixed-host"],
       "how instances that must stay together migrate and restart",
+    ),
+    lateCheckAfter: limit(
+      "time until a chosen host checks anti-affinity, if the scheduler ignores the moves in progress",
     ),
     maxPerHost: policy(count(), 1_000_000, "maximum number of instances on one host"),
     overhead: policy(size, "0B", "memory overhead per instance"),

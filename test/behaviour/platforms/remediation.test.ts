@@ -168,17 +168,13 @@ describe("Masakari", () => {
     expect(verdicts(timeline)).toEqual([expect.closeTo(back + 180, 2)]);
   });
 
-  // The source is process_unfinished_notifications_interval in masakari/conf/engine.py.
-  it("retries a failed evacuation once, after 240 s, and then leaves it to responders", () => {
-    const withoutArray = (length: string) =>
-      run([fail("prod/a-01", "9h"), fail("array", length, AUTOMATIC - 10)], {
-        cluster: { storage: "array" },
-        more: { domains: { array: { start: "0s" } } },
-      });
-    expect(starts(withoutArray("1m"))).toEqual([AUTOMATIC + 240]);
-    const failedTwice = withoutArray("5m");
-    expect(times(failedTwice, /vm-1 not powered on/)).toEqual([AUTOMATIC, AUTOMATIC + 240]);
-    expect(starts(failedTwice)).toEqual([AUTOMATIC + 240 + HOUR]);
+  // In host_failure.py, the retry finds the server in ERROR, and stops it after the evacuation.
+  it("leaves a failed evacuation to responders, even if the storage is back for the retry", () => {
+    const timeline = run([fail("prod/a-01", "9h"), fail("array", "1m", AUTOMATIC - 10)], {
+      cluster: { storage: "array" },
+      more: { domains: { array: { start: "0s" } } },
+    });
+    expect(starts(timeline)).toEqual([AUTOMATIC + HOUR]);
   });
 
   // In nova/compute/manager.py, max_concurrent_builds limits new builds but not evacuations.

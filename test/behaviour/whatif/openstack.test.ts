@@ -110,13 +110,17 @@ test.each([
     "another host with the property that the flavor asks for",
     { ...aggregate({ ssd: "true" }, ["cmp-1", "cmp-3"]), ...NEEDS_SSD },
   ],
-  ["three vCPUs per thread, which Nova's default allows", wideOn(1, 1, 2, 2, 2, 3, 3, 3)],
+  ["the ratio of vCPUs that another host has now", wideOn(1, 2, 2, 2, 3, 3)],
 ])("a drain is safe with %s", async (_, parts) => {
   expectAnswer(await ask(parts), "safe");
 });
 
 test.each([
-  ["capacity", "higher than the assumed 4 for vCPUs", wideOn(1, ...Array(5).fill(2), ...Array(5).fill(3))],
+  [
+    "capacity",
+    'above 3.75 for vCPUs, which "openstack resource provider inventory list"',
+    wideOn(1, ...Array(5).fill(2), ...Array(5).fill(3)),
+  ],
   [
     "capacity",
     "and 1.32 for memory",
@@ -169,7 +173,7 @@ test("the estate confines an affinity group to its host, and an unpinned server 
     (await imported(cloud(zoned({ "Pinned Availability Zone": pinned })))).at(
       "clusters.cloud.instances.vm-4x16-az1",
     );
-  expect([(await zoneOf("az1")).in, (await zoneOf(null)).in]).toEqual(["az1", undefined]);
+  expect([(await zoneOf("az1")).in, (await zoneOf(null)).in]).toEqual(["az1", { az1: 1 }]);
 });
 
 test("a stopped server stays on its host, and is listed", async () => {
@@ -194,4 +198,54 @@ test.each([
   expect(findings.filter(({ kind }) => kind === "stranded")).toMatchObject([
     { subject: large, sometimes: true },
   ]);
+});
+
+// The form is that of ListInventory in osc-placement.
+const inventory = (cpuRatio, { memoryRatio = 1, reservedCpu = 0, reservedMib = 512 } = {}) =>
+  [
+    { resource_class: "VCPU", allocation_ratio: cpuRatio, reserved: reservedCpu, total: 32 },
+    { resource_class: "MEMORY_MB", allocation_ratio: memoryRatio, reserved: reservedMib, total: 262_144 },
+  ].map((row) => ({ ...row, min_unit: 1, max_unit: row.total, step_size: 1 }));
+const TWO_WIDE = { hosts: [{}, {}], ...wideOn(1, 2) };
+const THREE_LARGE = {
+  hosts: [{}, {}],
+  servers: [1, 2, 2].map((host, i) => server(`vm${i}`, host, { "Flavor ID": "xl" })),
+};
+
+test.each([
+  ["no inventory", "unknown", TWO_WIDE],
+  ["a ratio of 1.5", "safe", { ...TWO_WIDE, "inventory-cmp-2": inventory(1.5) }],
+  ["a ratio of 1.4", "unsafe", { ...TWO_WIDE, "inventory-cmp-2": inventory(1.4), "cmp-1": inventory(16) }],
+  ["a reserved thread", "unsafe", { ...TWO_WIDE, "cmp-2": inventory(1.5, { reservedCpu: 1 }) }],
+  ["only the source's inventory", "unknown", { ...TWO_WIDE, "cmp-1": inventory(16) }],
+  ["the inventory of another host", "unknown", { ...TWO_WIDE, "cmp-22": inventory(16) }],
+  ["equal inventories for all hosts", "safe", { ...TWO_WIDE, all: [...inventory(2), ...inventory(2)] }],
+  ["unequal inventories without names", "unknown", { ...TWO_WIDE, all: [...inventory(2), ...inventory(1)] }],
+  [
+    "a file with the provider's ID",
+    "safe",
+    { ...TWO_WIDE, hosts: [{}, { ID: "ab-12" }], "ab-12": inventory(2) },
+  ],
+  ["no sign of memory overcommitment", "unsafe", THREE_LARGE],
+  ["a memory ratio of 1.5", "safe", { ...THREE_LARGE, "cmp-2": inventory(1, { memoryRatio: 1.5 }) }],
+  [
+    "a memory ratio and a large reserve",
+    "unsafe",
+    { ...THREE_LARGE, "cmp-2": inventory(1, { memoryRatio: 1.5, reservedMib: 33_000 }) },
+  ],
+])("a drain that needs overcommitment, with %s, is %s", async (_, verdict, parts) => {
+  expectAnswer(await ask(parts), verdict);
+});
+
+test("an import takes the ratios and the reserves from the inventories", async () => {
+  const each = inventory(3, { memoryRatio: 1.2, reservedCpu: 2, reservedMib: 8192 });
+  const { at } = await imported(cloud({ ...TWO_WIDE, "cmp-1": each, "cmp-2": each }));
+  expect(at("clusters.cloud.overcommit")).toEqual({ cpu: 3, memory: 1.2 });
+  expect(at("clusters.cloud.hosts.host-32x256.reserved")).toEqual({ cpu: 2, memory: "8GiB" });
+});
+
+test("a slow response is a long outage, and the answer states the assumed response time", async () => {
+  const { findings } = await ask({}, { fail: ["cmp-1"] });
+  expect(findings).toMatchObject([{ subject: "app", text: expect.stringContaining("is 1 h, or over 8 h") }]);
+  expect(findings[0].down_max_s).toBeGreaterThan(6 * 3600);
 });

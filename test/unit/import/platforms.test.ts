@@ -69,8 +69,8 @@ describe("an OpenStack import", () => {
   ])("a drain of %j is %s, because a server may have to stay in its zone", async (drain, verdict) => {
     const files = {
       "1.json": hypervisors,
-      // The zone then has 18 vCPUs, and one host allows 24.
-      "2.json": servers.slice(0, 7),
+      // The first zone then has 10 vCPUs, which fit on one host.
+      "2.json": servers.slice(0, 4),
       "3.json": flavors,
       "5.json": aggregates.slice(0, 2),
     };
@@ -89,7 +89,7 @@ describe("an OpenStack import", () => {
     });
     expect([summary, leftOut]).toEqual(["1 cluster, 4 hosts, 24 VMs", "1 powered off"]);
     expect(domainsOfHost(model, "cmp4")).toEqual(["az-b"]);
-    expect(at("clusters.cloud.instances.vm-8x16-az-b")).toMatchObject({ count: 10, in: "az-b" });
+    expect(at("clusters.cloud.instances.vm-8x16-az-b")).toMatchObject({ count: 10, in: { "az-b": 10 } });
     // A host has 48 vCPUs on 16 cores, so the overcommit ratio is 4. Half of the 64 cores is 18 % of the 174
     // vCPUs.
     expect(at("clusters.cloud")).toMatchObject({ overcommit: { cpu: 4 }, demand: "18%" });

@@ -19,6 +19,7 @@ import type { Instances } from "../instances.ts";
 import type { PlannedDrains } from "../kubernetes/planned-drains.ts";
 import type { Migrations } from "../migration/migration.ts";
 import { MAINTENANCE } from "../migration/outcomes.ts";
+import type { GroupRaces } from "../placement/group-races.ts";
 import { DEFAULT_PLACEMENT } from "../placement/options.ts";
 import { ANY_HOST, type Placement } from "../placement/placement.ts";
 import type { Restart } from "../recovery/restart.ts";
@@ -37,6 +38,7 @@ import {
 interface MaintenanceDeps {
   readonly migrations: Migrations;
   readonly placement: Placement;
+  readonly races: GroupRaces;
   readonly instances: Pick<Instances, "powerOff">;
   readonly hosts: Pick<Hosts, "takeOut" | "putBack">;
   readonly restart: Pick<Restart, "evict" | "hostReturned">;
@@ -295,12 +297,21 @@ export class Maintenance implements Mechanism {
 
   /**
    * Requests a migration of `instance` unless it is already migrating. Returns false if none could be
-   * requested.
+   * requested. A migration that loses a race has been requested, and has failed at once.
    */
   private migrate(instance: number): boolean {
-    if (this.deps.migrations.isMigrating(instance)) return true;
-    const target = this.deps.placement.choose(instance, DEFAULT_PLACEMENT, ANY_HOST);
-    return target >= 0 && this.deps.migrations.request(instance, target, MAINTENANCE);
+    const { migrations, placement, races } = this.deps;
+    if (migrations.isMigrating(instance)) return true;
+    const target = placement.choose(instance, DEFAULT_PLACEMENT, ANY_HOST);
+    if (target < 0 || !migrations.isPossible(instance, target)) return false;
+    if (races.rivalOf(instance, DEFAULT_PLACEMENT) !== NONE) {
+      const { state, parts, events } = this.context;
+      events.noted("migration refused by race", instance);
+      this.block(state.hostOf[instance], MIGRATION_FAILED, parts.firstInstance + instance);
+      return true;
+    }
+    races.moveBegan(instance);
+    return migrations.request(instance, target, MAINTENANCE);
   }
 
   /**

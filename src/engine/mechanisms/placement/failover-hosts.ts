@@ -1,10 +1,11 @@
 /**
  * The hosts that the dedicated admission policy keeps empty, so that they receive instances only through
- * restarts. A scenario gives only their number, so the cluster's initial hosts that come last in the
+ * restarts. A scenario gives only their number, so the cluster's initial workers that come last in the
  * replication's host order are chosen. A host that the scenario names as an instance's only initial host is
  * chosen only if too few others exist.
  */
 import type { Model } from "../../../model/model.ts";
+import { workersOf } from "../../../model/structure/host-roles.ts";
 import type { Context } from "../context.ts";
 
 export class FailoverHosts {
@@ -13,6 +14,8 @@ export class FailoverHosts {
   private readonly flags: Uint8Array | undefined;
   /** The hosts that the scenario names as the only initial host of some instance. */
   private readonly named: ReadonlySet<number>;
+  /** For each cluster with the dedicated policy, its initial hosts that may run instances. */
+  private readonly candidates: readonly (readonly number[])[];
 
   constructor(context: Context) {
     this.context = context;
@@ -20,11 +23,21 @@ export class FailoverHosts {
     const isUsed = model.clusters.some(({ admission }) => admission.policy === "dedicated");
     this.flags = isUsed ? engine.arrays.uint8(model.hosts.length) : undefined;
     this.named = isUsed ? namedHosts(model) : new Set();
+    this.candidates = model.clusters.map((cluster) =>
+      cluster.admission.policy === "dedicated"
+        ? workersOf(model, cluster).filter((host) => model.hosts[host].joins === undefined)
+        : [],
+    );
     this.choose();
   }
 
   has(host: number): boolean {
     return this.flags !== undefined && this.flags[host] === 1;
+  }
+
+  /** Makes `host` a failover host, or an ordinary one. Its cluster must have the dedicated policy. */
+  set(host: number, isFailoverHost: boolean): void {
+    (this.flags as Uint8Array)[host] = Number(isFailoverHost);
   }
 
   /** Chooses the failover hosts by the current host ranks. */
@@ -33,9 +46,9 @@ export class FailoverHosts {
     if (flags === undefined) return;
     const { model, state } = this.context;
     flags.fill(0);
-    for (const { admission, hosts } of model.clusters) {
+    for (const [cluster, { admission }] of model.clusters.entries()) {
       if (admission.policy !== "dedicated") continue;
-      const initial = hosts.filter((host) => model.hosts[host].joins === undefined);
+      const initial = [...this.candidates[cluster]];
       initial.sort((a, b) => Number(named.has(b)) - Number(named.has(a)) || state.ranks.compare(a, b));
       for (const host of initial.slice(Math.max(0, initial.length - admission.hosts))) flags[host] = 1;
     }

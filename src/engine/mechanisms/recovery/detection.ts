@@ -24,6 +24,7 @@ import type { Context, Mechanism } from "../context.ts";
 import type { HostHealth } from "./host-health.ts";
 import type { Remediation } from "./remediation.ts";
 import { hasIdleWatchdog } from "./self-fencing.ts";
+import { SharedDelays } from "./shared-delays.ts";
 
 /**
  * The round number passed to `HostRanks.tieBreak` for elections. A separate round makes the election order
@@ -36,6 +37,7 @@ export class Detection implements Mechanism {
   private readonly context: Context;
   private readonly health: HostHealth;
   private readonly remediation: Remediation;
+  private readonly sharedDelays: SharedDelays;
   private readonly fenceTimer: number;
   private readonly verdictTimer: number;
   private readonly watchTimer: number;
@@ -84,6 +86,7 @@ export class Detection implements Mechanism {
     this.context = context;
     this.health = health;
     this.remediation = remediation;
+    this.sharedDelays = new SharedDelays(context);
     const { model, engine } = context;
     const hosts = model.hosts.length;
     const clusters = model.clusters.length;
@@ -302,7 +305,7 @@ export class Detection implements Mechanism {
     }
     const verdict = this.drawDelay(host, recovery.deadAfter) + (isTolerated ? recovery.tolerates : 0);
     if (isRemediated) {
-      this.suspect(host, verdict, 0);
+      this.suspect(host, this.sharedDelays.of(host, verdict), 0);
       return;
     }
     const fencing = this.drawDelay(host, recovery.fencing);

@@ -16,6 +16,8 @@ import type { Context, Mechanism } from "../context.ts";
 import type { BmcPower } from "./bmc-power.ts";
 import type { HostHealth } from "./host-health.ts";
 import { peerCheckBatchCount } from "./peer-check.ts";
+import type { ReservedHosts } from "./reserved-hosts.ts";
+import { SharedDelays } from "./shared-delays.ts";
 
 /** The steps of a host's remediation. In `HELD`, it waits for admission. `ABANDONED` and `DONE` are final. */
 const IDLE = 0;
@@ -38,6 +40,8 @@ export class Remediation implements Mechanism {
   private readonly context: Context;
   private readonly health: HostHealth;
   private readonly power: BmcPower;
+  private readonly reservedHosts: ReservedHosts;
+  private readonly sharedDelays: SharedDelays;
   private readonly isUpgrading: (cluster: number) => boolean;
   private readonly timer: number;
   private readonly streams: Int32Array;
@@ -55,11 +59,14 @@ export class Remediation implements Mechanism {
     context: Context,
     health: HostHealth,
     power: BmcPower,
+    reservedHosts: ReservedHosts,
     isUpgrading: (cluster: number) => boolean,
   ) {
     this.context = context;
     this.health = health;
     this.power = power;
+    this.reservedHosts = reservedHosts;
+    this.sharedDelays = new SharedDelays(context);
     this.isUpgrading = isUpgrading;
     const { model, engine } = context;
     const isUsed = model.clusters.some(({ recovery }) => recovery.remediation !== "none");
@@ -144,7 +151,11 @@ export class Remediation implements Mechanism {
     const { remediation, fencing } = this.policyOf(host);
     const obstacle = this.obstacleTo(host);
     if (obstacle === undefined) {
-      this.enter(host, FENCING, this.draw(host, fencing) + this.peerTime[model.hosts[host].cluster]);
+      this.enter(
+        host,
+        FENCING,
+        this.sharedDelays.of(host, this.draw(host, fencing)) + this.peerTime[model.hosts[host].cluster],
+      );
     } else if (remediation === "notification") this.abandon(host, obstacle);
     else {
       const isNew = this.step[host] !== HELD;
@@ -183,8 +194,8 @@ export class Remediation implements Mechanism {
   private accept(host: number): void {
     const { state, events } = this.context;
     const { remediation, preparation } = this.policyOf(host);
-    if (state.disabled[host] === 1) {
-      this.abandon(host, "disabled");
+    if (state.disabled[host] === 1 || this.reservedHosts.isLackingFor(host)) {
+      this.abandon(host, state.disabled[host] === 1 ? "disabled" : "reserve");
       return;
     }
     this.enter(host, PREPARING, this.draw(host, preparation));
@@ -194,6 +205,12 @@ export class Remediation implements Mechanism {
   private finish(host: number): void {
     const { state, events } = this.context;
     const { whenSilent } = this.policyOf(host);
+    // Another failed host may have used up the reserved host during the preparation.
+    if (this.reservedHosts.isLackingFor(host)) {
+      this.abandon(host, "reserve");
+      return;
+    }
+    this.reservedHosts.takeFor(host);
     this.step[host] = DONE;
     if (whenSilent !== "fence" && state.hostPhase[host] === HOST_UP) events.hostEvicted(host);
     else events.hostDeclaredDead(host);

@@ -16,12 +16,9 @@ import type { Times } from "../../../kernel/times.ts";
 import { LOST, OFF, RUNNING, STARTING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Instances } from "../instances.ts";
-import type { AdmissionControl } from "../placement/admission.ts";
-import type { Placement } from "../placement/placement.ts";
 import { ManualStarts } from "../responders/people.ts";
 import type { Responders } from "../responders/responders.ts";
-import type { Detection } from "./detection.ts";
-import { InstanceStarts } from "./starts.ts";
+import { InstanceStarts, type StartsDeps } from "./starts.ts";
 
 export class Restart implements Mechanism {
   readonly hasUnfinishedWork = false;
@@ -32,16 +29,9 @@ export class Restart implements Mechanism {
   /** For each instance, the time at which it was last lost, in seconds. */
   private readonly lostAt: Times;
 
-  constructor(
-    context: Context,
-    responders: Responders,
-    instances: Instances,
-    placement: Placement,
-    admission: AdmissionControl,
-    detection: Detection,
-  ) {
+  constructor(context: Context, responders: Responders, deps: Omit<StartsDeps, "people">) {
     this.context = context;
-    this.instances = instances;
+    this.instances = deps.instances;
     const people = new ManualStarts(
       context,
       responders,
@@ -49,8 +39,7 @@ export class Restart implements Mechanism {
       (instance) => this.starts.enqueueForPeople(instance),
     );
     this.people = people;
-    const deps = { instances, placement, admission, detection, people };
-    this.starts = new InstanceStarts(context, deps, (instance) =>
+    this.starts = new InstanceStarts(context, { ...deps, people }, (instance) =>
       this.starts.notifyResponders(instance, context.engine.queue.now),
     );
     this.lostAt = context.engine.arrays.times(context.model.instances.length);
@@ -117,6 +106,12 @@ export class Restart implements Mechanism {
     const { model, state } = this.context;
     const { cluster } = model.hosts[host];
     if (model.clusters[cluster].kubernetes !== undefined) return;
+    if (
+      model.clusters[cluster].recovery.stopsWhenHostReturns &&
+      state.disabled[host] === 1 &&
+      state.isConnected(host)
+    )
+      this.starts.stopEvacuationOf(host);
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];
@@ -148,6 +143,11 @@ export class Restart implements Mechanism {
     if (state.groupOf(instance).recovery !== undefined)
       this.starts.notifyResponders(instance, engine.queue.now);
     else this.starts.request(instance);
+  }
+
+  /** Returns whether responders are on their way to `instance`, or in the middle of a task for it. */
+  awaitsResponders(instance: number): boolean {
+    return this.people.areAwaitedBy(instance);
   }
 
   /** Returns whether the guest of `instance` is hung and waiting for a reset. */

@@ -11,10 +11,12 @@ import { sample } from "../../../kernel/distributions.ts";
 import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Times } from "../../../kernel/times.ts";
+import type { EvacuationFailure } from "../../../model/policies/recovery.ts";
 import { HOST_UP, LOST, RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
+import type { GroupRaces } from "../placement/group-races.ts";
 import { DEFAULT_PLACEMENT, type PlacementOptions, restartOptionsOf } from "../placement/options.ts";
 import { ANY_HOST, type Placement } from "../placement/placement.ts";
 import { FIX_GUEST_TASK, RESET_GUEST_TASK, START_GUEST_TASK } from "../responders/guest-work.ts";
@@ -22,6 +24,7 @@ import type { ManualStarts } from "../responders/people.ts";
 import type { Detection } from "./detection.ts";
 import { neededByClusterManagement } from "./management-needs.ts";
 import { PowerOns } from "./power-ons.ts";
+import type { ReservedHosts } from "./reserved-hosts.ts";
 import { RestartShortages, WAITS_FOR_CAPACITY, WAITS_FOR_HOST, WAITS_FOR_OTHER } from "./shortages.ts";
 import { StartFailures } from "./start-failures.ts";
 import { WaitingList } from "./waiting-list.ts";
@@ -33,6 +36,8 @@ export interface StartsDeps {
   readonly admission: AdmissionControl;
   readonly detection: Detection;
   readonly people: ManualStarts;
+  readonly races: GroupRaces;
+  readonly reservedHosts: ReservedHosts;
 }
 
 export class InstanceStarts {
@@ -103,6 +108,8 @@ export class InstanceStarts {
    * again before they start it.
    */
   private readonly needsCheck: Uint8Array;
+  /** For each instance, 1 after it has lost a race (group-races.ts). Responders then choose its host. */
+  private readonly hasLostRace: Uint8Array;
   /** For each instance, the number of start attempts that have failed for lack of storage. */
   private readonly failed: Int32Array;
   /** For each instance, the time of the first start attempt that failed for lack of storage, in seconds. */
@@ -148,6 +155,7 @@ export class InstanceStarts {
     this.wasShutDown = this.journal.uint8();
     this.isRequested = this.journal.uint8();
     this.needsCheck = this.journal.uint8();
+    this.hasLostRace = this.journal.uint8();
     this.failed = this.journal.int32();
     this.firstAttempt = arrays.times(count);
   }
@@ -202,6 +210,17 @@ export class InstanceStarts {
   hostReturnedFor(instance: number): void {
     this.journal.changing(instance);
     this.needsCheck[instance] = 1;
+  }
+
+  /** Leaves the instances that still wait for their evacuation from `host` on that host, and off. */
+  stopEvacuationOf(host: number): void {
+    const { model, state } = this.context;
+    this.waiting.visit(model.hosts[host].cluster, (instance) => {
+      const isDue = this.lostOn[instance] === host && this.isRequested[instance] === 1;
+      if (!isDue || state.hostOf[instance] !== NONE) return false;
+      state.attach(instance, host);
+      return this.failEvacuation(instance, "host return");
+    });
   }
 
   /** Returns whether the guest of `instance` is hung and waiting for a reset. */
@@ -436,11 +455,18 @@ export class InstanceStarts {
       events.instanceStranded(instance);
       return false;
     }
+    const reserved = this.isManual(instance)
+      ? NONE
+      : this.deps.reservedHosts.targetFor(this.lostOn[instance]);
+    if (reserved !== NONE) return this.attemptOnReservedHost(instance, reserved, cluster);
     let shortage = isNew ? WAITS_FOR_OTHER : this.shortages.cachedShortageOf(instance);
     if (shortage === WAITS_FOR_OTHER) {
       // An instance that has never run gets an ordinary placement, which breaks no rules and uses no failover
       // hosts.
       const options = isNew ? DEFAULT_PLACEMENT : this.restartOptions[cluster];
+      const rival =
+        isNew || this.hasLostRace[instance] === 1 ? NONE : this.deps.races.rivalOf(instance, options);
+      if (rival !== NONE) return this.loseRace(instance, rival);
       const waitsForSlot = this.deps.placement.isChosenByGuests(instance, options);
       const host = this.deps.placement.choose(instance, options, waitsForSlot ? ANY_HOST : this.hasSlot);
       if (host >= 0 && this.hasSlot(host)) {
@@ -461,6 +487,48 @@ export class InstanceStarts {
     return true;
   }
 
+  private attemptOnReservedHost(instance: number, host: number, cluster: number): boolean {
+    if (this.deps.placement.refusal(instance, host, this.restartOptions[cluster]) !== undefined)
+      return this.failEvacuation(instance, "reserved host");
+    this.startHandled(instance, host);
+    return true;
+  }
+
+  /** Fails the evacuation of `instance`, which has chosen the target of `rival`, and perhaps that one too. */
+  private loseRace(instance: number, rival: number): boolean {
+    const { state, engine } = this.context;
+    const losers = this.deps.races.failsToo(rival) ? [rival, instance] : [instance];
+    for (const loser of losers) {
+      this.journal.changing(loser);
+      this.hasLostRace[loser] = 1;
+    }
+    if (losers.includes(rival)) {
+      engine.queue.incident = this.incident[rival];
+      this.deps.instances.abortStart(rival);
+      this.powerOns.end(rival);
+      state.detach(rival);
+      this.markOff(rival);
+      this.capacityFreed(state.clusterOf(rival));
+      this.failEvacuation(rival, "race");
+      engine.queue.incident = this.incident[instance];
+    }
+    return this.failEvacuation(instance, "race");
+  }
+
+  /**
+   * Leaves `instance` to responders, who begin again if they were already at work on it. Returns true if the
+   * instance leaves the restart queue.
+   */
+  private failEvacuation(instance: number, reason: EvacuationFailure): boolean {
+    this.context.events.evacuationFailed(instance, reason);
+    this.markBlocked(instance);
+    this.giveUp(instance);
+    if (!this.people.areWorkingOn(instance)) return true;
+    this.shortage = WAITS_FOR_OTHER;
+    this.capacityFreed(this.context.state.clusterOf(instance));
+    return false;
+  }
+
   /**
    * Handles an instance that cannot start because its storage is unavailable. If the platform has a retry
    * schedule, the instance leaves the restart queue until the next retry. After the last retry, the platform
@@ -469,7 +537,9 @@ export class InstanceStarts {
    */
   private attemptWithoutStorage(instance: number, cluster: number): boolean {
     const { model, engine, events } = this.context;
-    const { attempts, retryEvery } = model.clusters[cluster].recovery;
+    const { attempts, retryEvery, failsWithoutStorage } = model.clusters[cluster].recovery;
+    if (failsWithoutStorage && !this.people.areWorkingOn(instance))
+      return this.failEvacuation(instance, "storage");
     if (attempts.length === 0 || this.people.areWorkingOn(instance)) {
       this.markBlocked(instance);
       events.instanceStranded(instance);
@@ -541,7 +611,9 @@ export class InstanceStarts {
       this.isNew[instance] === 0 &&
       this.context.state.groupOf(instance).storage === "ephemeral" &&
       lostOn !== host;
-    this.startOn(instance, host, this.powerOns.begin(instance, host, lostOn));
+    const handling = this.powerOns.begin(instance, host, lostOn);
+    if (lostOn !== host) this.deps.races.moveBegan(instance, handling);
+    this.startOn(instance, host, handling);
     if (isRecreated) this.context.events.instanceDiskLost(instance);
   }
 
@@ -553,6 +625,7 @@ export class InstanceStarts {
     this.hasTimedOut[instance] = 0;
     this.isRequested[instance] = 0;
     this.needsCheck[instance] = 0;
+    this.hasLostRace[instance] = 0;
     this.hung[instance] = 0;
     this.wasShutDown[instance] = 0;
     this.people.release(instance);

@@ -147,6 +147,12 @@ export class ManualStarts {
     return this.stage[instance] === NOTIFIED && this.isAnnounced[instance] === 1;
   }
 
+  /** Returns whether `instance` waits for responders alone, rather than for a host or its storage. */
+  areAwaitedBy(instance: number): boolean {
+    const stage = this.stage[instance];
+    return stage !== UNASSIGNED && stage !== AT_WORK && stage !== DONE;
+  }
+
   areWorkingOn(instance: number): boolean {
     return this.stage[instance] >= AT_WORK;
   }

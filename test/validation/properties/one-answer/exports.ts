@@ -45,6 +45,16 @@ function vsphere({ hosts, vms, rule, allowed, usedShare }) {
   });
 }
 
+const inventoryOf = ({ threads, gib, reserveGib }) => [
+  { resource_class: "VCPU", allocation_ratio: 2, reserved: 0, total: threads },
+  {
+    resource_class: "MEMORY_MB",
+    allocation_ratio: 1,
+    reserved: 1024 * (reserveGib || 0.5),
+    total: 1024 * gib,
+  },
+];
+
 function openstack(site) {
   const { hosts, vms, rule, isByZone } = site;
   const usedGib = (host) =>
@@ -55,6 +65,7 @@ function openstack(site) {
       ...{ "Hypervisor Hostname": host.name, vCPUs: host.threads },
       ...{ "Memory MB": 1024 * host.gib, "Memory MB Used": 1024 * usedGib(host) },
     })),
+    ...Object.fromEntries(hosts.map((host) => [`inventory-${host.name}.json`, inventoryOf(host)])),
     "services.json": hosts.map(({ name, zone }) => ({
       Binary: "nova-compute",
       Host: name,

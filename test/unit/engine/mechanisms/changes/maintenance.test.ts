@@ -6,6 +6,7 @@ import { Links } from "../../../../../src/engine/mechanisms/links.ts";
 import { Migrations } from "../../../../../src/engine/mechanisms/migration/migration.ts";
 import { REBALANCING } from "../../../../../src/engine/mechanisms/migration/outcomes.ts";
 import { AdmissionControl } from "../../../../../src/engine/mechanisms/placement/admission.ts";
+import { GroupRaces } from "../../../../../src/engine/mechanisms/placement/group-races.ts";
 import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import type { DrainGate } from "../../../../../src/engine/mechanisms/storage/drain-gate.ts";
 import {
@@ -64,9 +65,11 @@ function setUp(
       migrations.instanceLost(instance);
     },
   };
+  const placement = new Placement(context);
   const maintenance = new Maintenance(context, {
     migrations,
-    placement: new Placement(context),
+    placement,
+    races: new GroupRaces(context, placement),
     instances,
     hosts,
     restart: {

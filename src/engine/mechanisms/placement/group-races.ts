@@ -1,0 +1,104 @@
+/**
+ * Races between moves of one anti-affinity group, as in Nova. Its scheduler sees a moving server only on its
+ * source (scheduler/filters/affinity_filter.py), so it can send another member to the same host. That host
+ * then refuses the move in a late check (compute/manager.py, `_validate_instance_group_policy`).
+ *
+ * Until the first move has reached its host, the weighers see the same hosts for both moves, and so make the
+ * same choice. Afterward they count the first server, and repeat the choice only if that host is still the
+ * best.
+ */
+import { NONE } from "../../../kernel/none.ts";
+import type { Times } from "../../../kernel/times.ts";
+import { STARTING } from "../../state/phases.ts";
+import { hostsOf } from "../../state/rules.ts";
+import type { Context, Mechanism } from "../context.ts";
+import type { PlacementOptions } from "./options.ts";
+import { ANY_HOST, type Placement } from "./placement.ts";
+
+export class GroupRaces implements Mechanism {
+  readonly hasUnfinishedWork = false;
+  private readonly context: Context;
+  private readonly placement: Placement;
+  /** For each instance that can race, the members of each of its anti-affinity groups. */
+  private readonly groupsOf = new Map<number, (readonly number[])[]>();
+  /** For each instance, the time at which the target of its latest move checks its group, in seconds. */
+  private readonly checkedAt: Times;
+  /** For each instance, the time at which its latest evacuation ends, in seconds. */
+  private readonly evacuatedAt: Times;
+
+  constructor(context: Context, placement: Placement) {
+    this.context = context;
+    this.placement = placement;
+    const { model, engine } = context;
+    for (const rule of model.rules) {
+      const { kind, must, instances, placeOfHost } = rule;
+      if (kind !== "separate" || !must || instances.length < 2 || this.delayOf(instances[0]) === Infinity)
+        continue;
+      // A server group separates by host. A rule about racks or zones stands for servers that are pinned.
+      const hosts = hostsOf(model, rule);
+      if (new Set(hosts.map((host) => placeOfHost[host])).size < hosts.length) continue;
+      for (const instance of instances)
+        this.groupsOf.set(instance, [...(this.groupsOf.get(instance) ?? []), instances]);
+    }
+    const count = this.groupsOf.size === 0 ? 0 : model.instances.length;
+    this.checkedAt = engine.arrays.times(count);
+    this.evacuatedAt = engine.arrays.times(count);
+  }
+
+  /** Records that the scheduler has chosen a host for `instance`. An evacuation takes `seconds`. */
+  moveBegan(instance: number, seconds = 0): void {
+    if (!this.groupsOf.has(instance)) return;
+    const { now } = this.context.engine.queue;
+    this.checkedAt.set(instance, now + this.delayOf(instance));
+    this.evacuatedAt.set(instance, now + seconds);
+  }
+
+  /** Returns the moving member of a group of `instance` whose target the scheduler would choose, or -1. */
+  rivalOf(instance: number, options: PlacementOptions): number {
+    const groups = this.groupsOf.get(instance);
+    if (groups === undefined) return NONE;
+    const moving = groups.flatMap((members) =>
+      members.filter((other) => other !== instance && this.targetOf(other) !== NONE),
+    );
+    if (moving.length === 0) return NONE;
+    const host = this.choiceWithout(moving, instance, options);
+    if (host === NONE || this.placement.obeysRules(instance, host, "must")) return NONE;
+    return moving.find((other) => this.targetOf(other) === host) ?? NONE;
+  }
+
+  /** Returns whether the evacuation of `rival` has yet to pass its late check, and so fails too. */
+  failsToo(rival: number): boolean {
+    return this.context.state.phase[rival] === STARTING && this.isUnchecked(rival);
+  }
+
+  /** Returns the host that the scheduler chooses for `instance`, without seeing where `moving` are going. */
+  private choiceWithout(moving: readonly number[], instance: number, options: PlacementOptions): number {
+    const { rules, hostOf, targetOf } = this.context.state;
+    for (const other of moving)
+      rules.instanceIsAt(other, targetOf[other] === NONE ? NONE : hostOf[other], NONE);
+    const repeated = moving
+      .filter((other) => this.isUnchecked(other))
+      .map((other) => this.targetOf(other))
+      .find((host) => this.placement.refusal(instance, host, options) === undefined);
+    const host = repeated ?? this.placement.choose(instance, options, ANY_HOST);
+    for (const other of moving) rules.instanceIsAt(other, hostOf[other], targetOf[other]);
+    return host;
+  }
+
+  /** Returns the host to which `instance` is being evacuated or migrated, or -1. */
+  private targetOf(instance: number): number {
+    const { state, engine } = this.context;
+    const isEvacuated =
+      state.phase[instance] === STARTING && engine.queue.now < this.evacuatedAt.of(instance);
+    return isEvacuated ? state.hostOf[instance] : state.targetOf[instance];
+  }
+
+  private isUnchecked(instance: number): boolean {
+    return this.context.engine.queue.now < this.checkedAt.of(instance);
+  }
+
+  private delayOf(instance: number): number {
+    const { model, state } = this.context;
+    return model.clusters[state.clusterOf(instance)].placement.lateCheckAfter ?? Infinity;
+  }
+}

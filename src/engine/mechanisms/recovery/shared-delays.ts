@@ -1,0 +1,31 @@
+/**
+ * Gives the same delay to all hosts of a cluster that fail together. Masakari's monitor finds them in one
+ * poll, so their evacuations overlap (masakarimonitors/hostmonitor/host_handler/handle_host.py).
+ */
+import type { Context } from "../context.ts";
+
+export class SharedDelays {
+  private readonly context: Context;
+  /** For each cluster, the time at which its latest delay began, and that delay, in seconds. */
+  private readonly beganAt: Float64Array;
+  private readonly delay: Float64Array;
+
+  constructor(context: Context) {
+    this.context = context;
+    const { model, engine } = context;
+    this.beganAt = engine.arrays.float64(model.clusters.length).fill(-1);
+    this.delay = engine.arrays.float64(model.clusters.length);
+  }
+
+  /** Returns the delay for `host`, which is its own `drawn` one unless it shares another host's. */
+  of(host: number, drawn: number): number {
+    const { model, engine } = this.context;
+    const { cluster } = model.hosts[host];
+    if (model.clusters[cluster].recovery.remediation !== "notification") return drawn;
+    if (this.beganAt[cluster] !== engine.queue.now) {
+      this.beganAt[cluster] = engine.queue.now;
+      this.delay[cluster] = drawn;
+    }
+    return this.delay[cluster];
+  }
+}

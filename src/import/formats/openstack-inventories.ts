@@ -1,0 +1,114 @@
+/**
+ * Reads Placement's inventories, which are the only export with allocation ratios and reserves. Their form is
+ * that of osc-placement's `ListInventory`. An inventory does not name its host, so the name of its file must.
+ */
+import { basename } from "node:path";
+import { z } from "zod";
+import type { RawMap } from "../../scenario/paths.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { itemsOf, type Listing } from "../files/listing.ts";
+import { type Inventory, type InventoryHost, MIB } from "../inventory.ts";
+import { addNote } from "../notes/add.ts";
+import type { RecognizedFiles } from "./format.ts";
+import type { Hypervisor } from "./openstack-lists.ts";
+
+const ROW = z.object({
+  resource_class: z.string(),
+  allocation_ratio: z.number().positive(),
+  total: z.number().positive(),
+  reserved: z.number().nonnegative(),
+  // Older clients omit the usage.
+  used: z.number().nonnegative().optional(),
+});
+type Row = z.infer<typeof ROW>;
+
+/** The inventory of one compute node. Memory is in MiB. */
+export interface NodeInventory {
+  readonly cpu: Row;
+  readonly memory: Row;
+}
+
+interface ListedInventory extends NodeInventory {
+  readonly file: string;
+}
+
+export function isInventoryRow(item: RawMap): boolean {
+  return "resource_class" in item && "allocation_ratio" in item;
+}
+
+/** Gives each host its inventory, if the files have one, and returns the inventories by host. */
+export function addInventories(
+  { listings, unused }: RecognizedFiles,
+  hypervisors: ReadonlyMap<InventoryHost, Hypervisor>,
+  inventory: Inventory,
+): Map<InventoryHost, NodeInventory> {
+  const found = new Map<InventoryHost, NodeInventory>();
+  const unnamed: ListedInventory[] = [];
+  for (const listing of listings) {
+    const listed = inventoriesIn(listing, unused);
+    const host = listed.length === 1 ? hostNamedBy(listed[0].file, hypervisors) : undefined;
+    if (host === undefined) unnamed.push(...listed);
+    else found.set(host, listed[0]);
+  }
+  const others = [...hypervisors.keys()].filter((host) => !found.has(host));
+  const unmatched = grouped(unnamed, ({ cpu, memory }) => `${cpu.total} ${memory.total}`).flatMap(
+    ([size, same]) => {
+      // Hosts of one size are interchangeable if each has an inventory, and all of those agree.
+      const hosts = others.filter(({ cores, memory = 0 }) => `${cores} ${memory / MIB}` === size);
+      const limits = new Set(same.map(({ cpu, memory }) => limitsOf(cpu) + limitsOf(memory)));
+      if (hosts.length !== same.length || limits.size > 1) return same;
+      const [{ cpu, memory }] = same;
+      for (const host of hosts)
+        found.set(host, { cpu: { ...cpu, used: undefined }, memory: { ...memory, used: undefined } });
+      return [];
+    },
+  );
+  const files = [...new Set(unmatched.map(({ file }) => file))];
+  addNote(
+    inventory,
+    "unmatched-inventories",
+    files.map((name) => ({ name })),
+  );
+  for (const [host, { cpu, memory }] of found) {
+    host.cores = cpu.total;
+    host.memory = memory.total * MIB;
+    host.allocatable = {
+      cpu: Math.max(0, cpu.total - cpu.reserved),
+      memory: Math.max(0, memory.total - memory.reserved) * MIB,
+    };
+    host.allocationRatios = { cpu: cpu.allocation_ratio, memory: memory.allocation_ratio };
+  }
+  return found;
+}
+
+function limitsOf({ allocation_ratio, reserved }: Row): string {
+  return JSON.stringify([allocation_ratio, reserved]);
+}
+
+/** Returns the inventories in a file, each of which has one row for vCPUs and one for memory. */
+function inventoriesIn(listing: Listing, unused: RecognizedFiles["unused"]): ListedInventory[] {
+  const rows = new Map(grouped(itemsOf([listing], isInventoryRow, ROW), (row) => row.resource_class));
+  const [cpus, memories] = ["VCPU", "MEMORY_MB"].map((name) => rows.get(name) ?? []);
+  const isComplete = cpus.length === memories.length;
+  for (const name of rows.keys())
+    if (!isComplete || (name !== "VCPU" && name !== "MEMORY_MB")) unused("resource class", name);
+  return isComplete ? cpus.map((cpu, i) => ({ cpu, memory: memories[i], file: basename(listing.file) })) : [];
+}
+
+/** Returns the hypervisor whose ID or name, with or without its domain, is the longest one within `file`. */
+function hostNamedBy(
+  file: string,
+  hypervisors: ReadonlyMap<InventoryHost, Hypervisor>,
+): InventoryHost | undefined {
+  const wordsOf = (text: string): string => ` ${text.toLowerCase().replace(/[^a-z0-9]+/g, " ")} `;
+  const words = wordsOf(file.replace(/\.(json|ya?ml)$/i, ""));
+  const matches = [...hypervisors].flatMap(([host, { ID = "" }]) =>
+    // The ID is the provider's UUID from compute API 2.53 on, and a small number before.
+    [host.name, host.name.split(".")[0], ...(ID.includes("-") ? [ID] : [])]
+      .filter((name) => words.includes(wordsOf(name)))
+      .map(({ length }) => ({ host, length })),
+  );
+  const longest = Math.max(...matches.map(({ length }) => length));
+  const hosts = new Set(matches.filter(({ length }) => length === longest).map(({ host }) => host));
+  return hosts.size === 1 ? [...hosts][0] : undefined;
+}

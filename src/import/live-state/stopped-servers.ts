@@ -1,0 +1,16 @@
+/** Assumes that the stopped servers of a failed OpenStack host are evacuated first, as Masakari may do. */
+import type { Cluster } from "../../model/clusters.ts";
+import type { Model } from "../../model/model.ts";
+import type { ClusterDraft, SiteDraft } from "./draft.ts";
+
+export function addStoppedServers(draft: SiteDraft, { source, index }: ClusterDraft): void {
+  if (!source.facts.hasStoppedServers) return;
+  const evacuating = ({ clusters }: Model, evacuatesStopped: boolean): Cluster[] =>
+    clusters.with(index, { ...clusters[index], recovery: { ...clusters[index].recovery, evacuatesStopped } });
+  draft.model.clusters = evacuating(draft.model, true);
+  draft.assumptions.push({
+    check: "capacity",
+    unless: "it is evacuated before the stopped servers, which Masakari moves too",
+    lift: (site) => ({ ...site, model: { ...site.model, clusters: evacuating(site.model, false) } }),
+  });
+}
