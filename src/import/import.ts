@@ -20,6 +20,7 @@ import { fillGaps } from "./join/gaps.ts";
 import { completeMemoryUse } from "./join/memory-use.ts";
 import { joinNodes } from "./join/nodes.ts";
 import { joinPlaces, notePartialPlaces } from "./join/places.ts";
+import { rankPriorities } from "./join/priorities.ts";
 import { joinStretchedStorage } from "./join/stretched-storage.ts";
 import { recordWidths } from "./join/widths.ts";
 import { joinWitnesses } from "./join/witnesses.ts";
@@ -118,7 +119,10 @@ export async function readInventory(
   joinStretchedStorage(inventory);
   notePartialPlaces(inventory, omitted, inferred);
   joinCeph(inventory);
-  for (const cluster of inventory.clusters) recordWidths(cluster, inventory);
+  for (const cluster of inventory.clusters) {
+    recordWidths(cluster, inventory);
+    rankPriorities(cluster, inventory);
+  }
   fillGaps(inventory);
   for (const cluster of inventory.clusters) completeMemoryUse(cluster);
   if (inventory.clusters.length === 0) {

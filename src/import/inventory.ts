@@ -307,6 +307,10 @@ export interface Vm {
   isPinnedToZone?: boolean;
   /** What the pod of a KubeVirt VM requests. `hasOverhead` is true if that includes KubeVirt's own needs. */
   requests?: Amounts & { readonly hasOverhead?: boolean };
+  /** The labels of a KubeVirt VM's pod. */
+  readonly podLabels?: Readonly<Record<string, string>>;
+  /** The priority class of a KubeVirt VM. `value` is absent if the exports do not give it. */
+  priorityClass?: { readonly name?: string; readonly value?: number; readonly preempts?: boolean };
   /** The names of a KubeVirt VM's persistent volume claims. */
   readonly claims?: readonly string[];
   /** True if KubeVirt reports that the VM can be live-migrated. */

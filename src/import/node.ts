@@ -23,6 +23,8 @@ export interface KubernetesNode {
   readonly isNotReady?: boolean;
   /** True if Harvester has begun or completed the maintenance mode of the node. */
   readonly isInMaintenance?: boolean;
+  /** The time of the latest heartbeat of KubeVirt's virt-handler, in milliseconds since 1970. */
+  readonly handlerHeartbeat?: number;
 }
 
 export interface NodeTaint {

@@ -21,7 +21,9 @@ export type Effect =
    * The platform's agent on the host has died. Instances keep running, but the platform cannot place, migrate
    * or monitor anything there.
    */
-  | "unmanage";
+  | "unmanage"
+  /** Like "unmanage", but for KubeVirt's virt-handler. The kubelet still reports the node as ready. */
+  | "stop-handler";
 
 export const EFFECTS = [
   "down",
@@ -31,6 +33,7 @@ export const EFFECTS = [
   "stall",
   "slow",
   "unmanage",
+  "stop-handler",
 ] as const satisfies readonly Effect[];
 
 /** The capacity that a slowed host retains. */

@@ -212,10 +212,13 @@ function harmsToVm(probe: ProbeState, vm: number, wasDrained: boolean): WhatIfFi
     erases && recorder.lost.has(vm) ? [finding("erased", name, erases.messageSuffix, [erases.check])] : [];
   // A VM that the platform leaves off stays down, even if the simulated responders start it.
   const isLeftOff = recorder.lost.has(vm) && (wasDrained ? stops : notRestarted) !== undefined;
-  if (isLeftOff || recorder.downSince.has(part))
-    return [lastingOutage(probe, vm, exported, wasDrained), ...loss];
+  const preemption = whyPreempted(probe, vm);
+  if (isLeftOff || recorder.downSince.has(part)) {
+    const lasting = lastingOutage(probe, vm, exported, wasDrained);
+    return [preemption ? { ...lasting, text: `${lasting.text} ${preemption.sentence}` } : lasting, ...loss];
+  }
   const outage = interruption(probe, part, name);
-  const { sentence, check } = whyRestarted(probe, vm, exported, wasDrained);
+  const { sentence, check } = preemption ?? whyRestarted(probe, vm, exported, wasDrained);
   return [
     {
       ...outage,
@@ -247,6 +250,16 @@ function lastingOutage(
   const reason = whyNoHostTakes(probe, vm, "restart");
   if (reason !== undefined) return finding("stranded", name, reason.messageSuffix, reason.checks);
   return interruption(probe, parts.firstInstance + vm, name);
+}
+
+function whyPreempted(
+  { site, recorder }: ProbeState,
+  vm: number,
+): { sentence: string; check: CheckName } | undefined {
+  const preemptor = recorder.preemptedBy.get(vm);
+  if (preemptor === undefined) return undefined;
+  const sentence = `It is preempted by ${site.instances[preemptor]?.name}, which has a higher priority.`;
+  return { sentence, check: "capacity" };
 }
 
 /** Says why a VM was restarted by a drain, or why its restart after a failure waited for a person. */

@@ -40,6 +40,8 @@ export class QuestionRecorder extends Listener {
   readonly obstacles = new Map<number, Obstacle>();
   /** For each guest, the first node that HA would choose although the node refuses the guest. */
   readonly refusedChoices = new Map<number, { host: number; reason: PlacementRefusal | undefined }>();
+  /** For each VM that was preempted, the VM that took its room. */
+  readonly preemptedBy = new Map<number, number>();
   private readonly context: Context;
   private readonly pods: PodTable | undefined;
   /** For each group of pods, all groups of its workload. Only a Job has more than one. */
@@ -77,6 +79,7 @@ export class QuestionRecorder extends Listener {
     this.drained.clear();
     this.obstacles.clear();
     this.refusedChoices.clear();
+    this.preemptedBy.clear();
   }
 
   override partChanged(part: number, up: boolean): void {
@@ -112,6 +115,10 @@ export class QuestionRecorder extends Listener {
 
   override instanceLost(instance: number): void {
     this.lost.add(instance);
+  }
+
+  override instancePreempted(instance: number, _host: number, preemptor: number): void {
+    this.preemptedBy.set(instance, preemptor);
   }
 
   override volumeChanged(instance: number): void {

@@ -23,6 +23,22 @@ export const KUBEVIRT_CHECKS = {
       source: "kube-scheduler, NodeResourcesFit",
       simulation: UNSIMULATED,
     },
+    quotas: {
+      topic: "quotas",
+      requires: "The quotas of the namespace have room for a second pod of each VM that migrates.",
+      input: "kubectl get quota",
+      source: `${MIGRATION}, RejectedByResourceQuota`,
+      simulation: "momentary",
+      isDrainOnly: true,
+    },
+    budgets: {
+      topic: "disruption budgets",
+      requires: "At most one budget selects the pod of a VM that restarts, and it allows a disruption.",
+      input: "kubectl get pdb",
+      source: "kubevirt, pod-eviction-admitter.go",
+      simulation: "momentary",
+      isDrainOnly: true,
+    },
     disks: {
       topic: "volumes",
       requires: "The target satisfies the node affinity of each volume, and each claim is ReadWriteMany.",
@@ -40,7 +56,7 @@ export const KUBEVIRT_CHECKS = {
     capacity: {
       topic: "capacity",
       requires:
-        "The VM's requests fit into the target's allocatable CPU and memory, and the target offers its devices, such as KVM.",
+        "The VM's requests fit into the target's allocatable CPU and memory, and the target offers its devices, such as KVM. Otherwise it preempts VMs of a lower priority.",
       input: "kubectl get nodes",
       source: "kube-scheduler, NodeResourcesFit",
       simulation: "obeyed",
@@ -48,7 +64,7 @@ export const KUBEVIRT_CHECKS = {
     "host-state": {
       topic: "node states",
       requires:
-        "The target is ready, is not cordoned, runs KubeVirt, and has no taint that the VM does not tolerate.",
+        "The target is ready, is not cordoned, runs KubeVirt, and has no taint that the VM does not tolerate. A migration also needs virt-handler on its source.",
       input: "kubectl get nodes",
       source: "kubevirt, nodeselectorrenderer.go; kube-scheduler, TaintToleration",
       simulation: "obeyed",

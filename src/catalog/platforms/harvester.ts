@@ -64,7 +64,8 @@ export const harvester: Platform = {
       ...kubevirt.policies.placement,
       ...memoryOverhead(
         1.5,
-        "pkg/settings, additional-guest-memory-overhead-ratio: 1.5 times KubeVirt's overhead",
+        "pkg/settings, additional-guest-memory-overhead-ratio: 1.5 times KubeVirt's overhead, which includes 1/512 of the memory request",
+        true,
       ),
     },
   },

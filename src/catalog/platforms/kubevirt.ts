@@ -1,5 +1,5 @@
 /**
- * KubeVirt 1.8 on Kubernetes 1.35. VMs are pods, and the control plane runs on the same physical hosts.
+ * KubeVirt 1.9 on Kubernetes 1.35. VMs are pods, and the control plane runs on the same physical hosts.
  * Without etcd, nothing is detected, restarted or migrated. A VM on a lost node restarts elsewhere only once
  * its pod is certain to be gone. That happens when the node returns, unless the `recovery` choice confirms it
  * earlier.
@@ -110,11 +110,21 @@ const FENCED = {
   ),
 };
 
-/** Returns the memory overhead of a VM's pod, multiplied by `ratio`. `source` explains that factor. */
-export const memoryOverhead = (ratio: number, source: string): Policies["placement"] => ({
-  overhead: sourced(`${260 * ratio}MiB`, source),
+const OVERHEAD =
+  "kubevirt 1.9, pkg/hypervisor/kvm/hypervisorbackend.go: 260 MiB and 8 MiB per vCPU, and 35 MB for the container guest-console-log";
+const CONSOLE_MIB = 35e6 / 2 ** 20;
+
+/** The share of a VM's memory request that KubeVirt adds for page tables. A VM need not state a request. */
+export const PAGE_TABLE_SHARE = 1 / 512;
+
+/**
+ * Returns the memory overhead of a VM's pod, with the hypervisor's part multiplied by `ratio`. `source`
+ * explains that factor. `hasRequest` says whether the platform gives each VM a memory request.
+ */
+export const memoryOverhead = (ratio: number, source: string, hasRequest = false): Policies["placement"] => ({
+  overhead: sourced(`${ratio && (260 * ratio + CONSOLE_MIB).toFixed(1)}MiB`, source),
   overheadPerCpu: sourced(`${8 * ratio}MiB`, source),
-  overheadShare: sourced(`${(100 * ratio) / 512}%`, source),
+  overheadShare: sourced(`${hasRequest ? 100 * ratio * PAGE_TABLE_SHARE : 0}%`, source),
 });
 
 /** Returns the option for the kubelet's limit on pods, with the default `otherwise`. */
@@ -196,6 +206,9 @@ export const NO_RESTART = noRecovery(
   true,
 );
 
+/** The times of pkg/controller/podgc, with its quarantine of 40 s, and of the attach-detach controller. */
+const NODE_DELETION = { preparation: "0s", podRemoval: "40s..80s", forcedDetach: "6m" };
+
 /**
  * The recovery method in which operators restart a failed node's VMs on other nodes by hand. Without any
  * recovery, the VMs would stay off until the node is repaired, about a day later. Real operators would not
@@ -203,7 +216,17 @@ export const NO_RESTART = noRecovery(
  */
 export const MANUAL_RECOVERY = {
   ...RECOVERY_BY_RESPONDERS,
-  settings: NO_RESTART.settings,
+  settings: {
+    ...NO_RESTART.settings,
+    "delete-node": option(
+      assumed(
+        false,
+        "responders follow the Kubernetes docs on non-graceful node shutdown, which use the taint",
+      ),
+      "whether responders delete the Node instead, which frees its pods after 40 to 80 s, and ReadWriteOnce volumes 6 min later",
+      (isDeleted: boolean) => (isDeleted ? { recovery: NODE_DELETION } : {}),
+    ),
+  },
   does: "Responders are paged and mark a failed node as out of service, so that its VMs restart on other nodes.",
 };
 
@@ -261,8 +284,8 @@ export const kubevirt: Platform = {
       ),
       handling: sourced("10s..20s", "harvester issue 4049: about 15 s measured from VM down to VM running"),
       concurrencyPerHost: sourced(10_000, "the kubelet has no limit on concurrent starts besides maxPods"),
-      attempts: sourced(["10s", "50s", "140s", "300s", "550s"], BACKOFF),
-      retryEvery: sourced("250s..300s", BACKOFF),
+      backOff: sourced("10s", BACKOFF),
+      retryEvery: sourced("300s", BACKOFF),
       ...RESPONDER_TIMES,
       diskTimeout: DISK_TIMEOUT,
       resumedWithin: sourced(
@@ -284,10 +307,8 @@ export const kubevirt: Platform = {
         "one-at-a-time",
         "kube-scheduler, InterPodAffinity: a new pod must join the others, unless it is the first of its kind",
       ),
-      ...memoryOverhead(
-        1,
-        "kubevirt, pkg/hypervisor/kvm/hypervisorbackend.go: 260 MiB, 8 MiB per vCPU and 1/512 of the memory",
-      ),
+      preempts: sourced(true, "kube-scheduler, DefaultPreemption: a VM's pod has its priority class"),
+      ...memoryOverhead(1, OVERHEAD),
     },
     migration: {
       ...LIBVIRT_MIGRATION,
@@ -295,6 +316,14 @@ export const kubevirt: Platform = {
       countsOldPod: sourced(
         true,
         "kubevirt, pkg/virt-controller/watch/migration/migration.go createTargetPod: the new pod has the VM's labels and affinity",
+      ),
+      awaitsTargetPod: sourced(
+        true,
+        "kubevirt, pkg/virt-controller/watch/drain/evacuation/evacuation.go: no evacuation starts while a VM has two unfinished pods",
+      ),
+      pendingTimeout: sourced(
+        "300s",
+        "kubevirt, pkg/virt-controller/watch/migration/migration.go defaultUnschedulablePendingTimeoutSeconds and findRunningMigrations",
       ),
       streamBandwidth: sourced("unlimited", `${VIRT_CONFIG} BandwidthPerMigrationDefault 0`),
       downtimeTarget: sourced("300ms", "QEMU, qapi/migration.json: downtime-limit"),

@@ -190,7 +190,7 @@ export class DisplayConditions {
     if (state.hostPhase[host] !== HOST_UP) return CONDITION_OF_HOST_PHASE[state.hostPhase[host]];
     if (state.isCutOff(host)) return "cut-off";
     if (state.stalled[host] === 1) return "stalled";
-    if (state.isolated[host] > 0 || state.isAgentDead[host] === 1) return "isolated";
+    if (state.isolated[host] > 0 || state.deadAgents[host] !== 0) return "isolated";
     if (state.draining[host] > 0) return "emptying";
     return state.networkShare[host] < 1 || state.cpuShare[host] < 1 ? "slow" : "up";
   }

@@ -11,17 +11,21 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
   const { failures, commonCauses, coldStarts, hosts, instances, detection, peerCheck } = mechanisms;
   const { disabledHosts, isolation, selfFencing, restart, storageLoss, lockTakeover } = mechanisms;
   const { hostEviction, links, volumes, demand, migrations, renewal, maintenance, proactive } = mechanisms;
-  const { quorums, nesting, overload, reservedHosts, stoppedVms } = mechanisms;
+  const { quorums, nesting, overload, reservedHosts, stoppedVms, lostTargets } = mechanisms;
   const { clusterChanged } = sharedReactions(context, mechanisms);
+
+  function leaveToResponders(host: number): void {
+    restart.verdictWithheld(host);
+    lostTargets.hostLeftToResponders(host);
+  }
 
   return {
     hostDegraded: (host, isSevere) => proactive.hostDegraded(host, isSevere),
     hostJoined: (host) => failures.hostJoined(host),
     hostShuttingDown: (host) => restart.hostShuttingDown(host),
     hostFenced: (host) => hosts.reset(host),
-    hostEvicted: (host) => hostEviction.hostEvicted(host),
-    verdictWithheld: (host) => restart.verdictWithheld(host),
-    hostLeftToResponders: (host) => restart.verdictWithheld(host),
+    verdictWithheld: leaveToResponders,
+    hostLeftToResponders: leaveToResponders,
     hostDisabled: (host) => disabledHosts.hostDisabled(host),
     cpuContended: (host) => overload.assessSoon(host),
 
@@ -29,6 +33,12 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
       // The stopped VMs claim their room first.
       stoppedVms.hostDeclaredDead(host);
       restart.hostDeclaredDead(host);
+      lostTargets.hostGivenUp(host);
+    },
+
+    hostEvicted(host) {
+      hostEviction.hostEvicted(host);
+      lostTargets.hostGivenUp(host);
     },
 
     hostSlowed(host, pause) {
@@ -82,6 +92,7 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
       disabledHosts.hostChanged(host);
       detection.hostReturned(host);
       proactive.hostReturned(host);
+      lostTargets.hostReturned(host);
       // An instance restarts in place only if the host has its disks, so this call must come after the
       // volumes are updated.
       restart.hostReturned(host);
@@ -113,7 +124,7 @@ export function hostEffectConsequences(context: Context, mechanisms: Mechanisms)
   const { model, state, events } = context;
   const { failures, hosts, instances, detection, peerCheck, disabledHosts, isolation } = mechanisms;
   const { selfFencing, restart, storageLoss, lockTakeover, hostEviction, volumes } = mechanisms;
-  const { migrations, maintenance, proactive } = mechanisms;
+  const { migrations, maintenance, proactive, lostTargets } = mechanisms;
   const { clusterChanged } = sharedReactions(context, mechanisms);
 
   /**
@@ -141,9 +152,10 @@ export function hostEffectConsequences(context: Context, mechanisms: Mechanisms)
         storageLoss.hostStalled(host);
         return;
       }
-      if (effect === "unmanage") migrations.abortAllAt(host);
+      const isOfAgent = effect === "unmanage" || effect === "stop-handler";
+      if (isOfAgent) migrations.abortAllAt(host);
       else migrations.hostCutOff(host);
-      if (effect === "unmanage" && !state.isolates(host, effect)) return;
+      if (isOfAgent && !state.isolates(host, effect)) return;
       if (state.hostPhase[host] !== HOST_UP) return;
       // Check whether the host is the primary before calling `detection.hostCutOff`, which can elect another
       // one.
@@ -174,6 +186,7 @@ export function hostEffectConsequences(context: Context, mechanisms: Mechanisms)
       }
       if (state.hostPhase[host] !== HOST_UP) return;
       proactive.hostReturned(host);
+      lostTargets.hostReturned(host);
       if (!maintenance.isBeingDrained(host)) restart.hostReturned(host);
     },
   };

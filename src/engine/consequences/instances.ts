@@ -3,13 +3,14 @@
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
+import { TARGET_LOST } from "../mechanisms/migration/outcomes.ts";
 import { sharedReactions } from "./shared.ts";
 
 export function instanceConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {
   const { state, parts } = context;
   const { coldStarts, instances, disabledHosts, restart, volumes, hangingGuests, demand } = mechanisms;
   const { migrations, rebalancing, renewal, hiddenFaults, maintenance, proactive, returnHome } = mechanisms;
-  const { nesting, degradation, overload } = mechanisms;
+  const { nesting, degradation, overload, lostTargets, unschedulable } = mechanisms;
   const { clusterChanged, wakeMaintenance } = sharedReactions(context, mechanisms);
   return {
     instanceStopping: (instance) => nesting.instanceStopping(instance),
@@ -29,6 +30,8 @@ export function instanceConsequences(context: Context, mechanisms: Mechanisms): 
       renewal.stopped(parts.firstInstance + instance);
       overload.instanceLost(instance);
       migrations.instanceLost(instance);
+      unschedulable.end(instance);
+      lostTargets.instanceLost(instance);
       demand.instanceLost(instance);
       hangingGuests.instanceLost(instance);
       volumes.instanceLost(instance);
@@ -69,6 +72,12 @@ export function instanceConsequences(context: Context, mechanisms: Mechanisms): 
       restart.capacityFreed(cluster);
       rebalancing.changed(cluster);
     },
+
+    migrationEnded(instance, _source, target, _reason, outcome) {
+      if (outcome === TARGET_LOST) lostTargets.migrationFailed(instance, target);
+    },
+
+    targetPodRemoved: (instance) => maintenance.instanceUnblocked(instance),
 
     migrationFailed(instance) {
       maintenance.migrationFailed(instance);

@@ -2,6 +2,7 @@
 
 import { hasSiteLinksOrVoters } from "../../model/sites.ts";
 import { BadChanges } from "./changes/bad-changes.ts";
+import { DrainMoves } from "./changes/drain-moves.ts";
 import { HostStages } from "./changes/host-stages.ts";
 import { Maintenance } from "./changes/maintenance.ts";
 import { MaintenanceRequests } from "./changes/maintenance-requests.ts";
@@ -28,8 +29,10 @@ import { createIsUp } from "./is-up.ts";
 import { NodeMonitor } from "./kubernetes/node-monitor.ts";
 import { PodMechanisms } from "./kubernetes/pod-mechanisms.ts";
 import { Links } from "./links.ts";
+import { LostTargets } from "./migration/lost-targets.ts";
 import { Migrations } from "./migration/migration.ts";
 import { ReturnHome } from "./migration/return-home.ts";
+import { UnschedulableMigrations } from "./migration/unschedulable-migrations.ts";
 import { Nesting } from "./nesting.ts";
 import { Degradation } from "./overload/degradation.ts";
 import { HostClaims } from "./overload/host-claims.ts";
@@ -37,6 +40,7 @@ import { Overload } from "./overload/overload.ts";
 import { AdmissionControl } from "./placement/admission.ts";
 import { GroupRaces } from "./placement/group-races.ts";
 import { Placement } from "./placement/placement.ts";
+import { Preemptions } from "./placement/preemption.ts";
 import { ProactiveHa } from "./proactive.ts";
 import { QuorumGroups } from "./quorums/groups.ts";
 import { Rebalancing } from "./rebalancing/rebalancing.ts";
@@ -82,6 +86,7 @@ export function createMechanisms(context: Context) {
   const health = new HostHealth(context);
   const power = new BmcPower(context, dependencies);
   const races = new GroupRaces(context, placement);
+  const preemptions = new Preemptions(context, placement);
   const reservedHosts = new ReservedHosts(context, placement.failoverHosts);
   const remediation = new Remediation(context, health, power, reservedHosts, (cluster): boolean =>
     hostStages.isUpgrading(cluster),
@@ -106,6 +111,7 @@ export function createMechanisms(context: Context) {
     admission,
     detection,
     races,
+    preemptions,
     reservedHosts,
   });
   const storageLoss = new StorageLoss(context, placement, restart);
@@ -118,10 +124,20 @@ export function createMechanisms(context: Context) {
   const demand = new Demand(context, hostClaims);
   const migrations = new Migrations(context, links, placement);
   const rebalancing = new Rebalancing(context, migrations, demand, placement, restart);
+  const lostTargets = new LostTargets(context, responders);
+  const unschedulable = new UnschedulableMigrations(context, migrations);
   const maintenance = new Maintenance(context, {
     migrations,
     placement,
-    races,
+    moves: new DrainMoves(context, {
+      migrations,
+      placement,
+      races,
+      preemptions,
+      lostTargets,
+      unschedulable,
+      restart,
+    }),
     instances,
     hosts,
     restart,
@@ -201,6 +217,8 @@ export function createMechanisms(context: Context) {
     hangingGuests,
     demand,
     migrations,
+    lostTargets,
+    unschedulable,
     rebalancing,
     renewal,
     hiddenFaults,

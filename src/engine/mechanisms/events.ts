@@ -222,6 +222,8 @@ export class Events extends SiteEvents {
 
   /** A running instance is about to be shut down gracefully. */
   instanceStopping(_instance: number): void {}
+  /** An instance is about to be shut down, to make room on `host` for `preemptor`. */
+  instancePreempted(_instance: number, _host: number, _preemptor: number): void {}
   /** An instance has stopped running, because it was lost with its host, killed or powered off. */
   instanceLost(_instance: number): void {}
   /** An instance is waiting in the restart queue. */
@@ -288,6 +290,8 @@ export class Events extends SiteEvents {
    * requested.
    */
   migrationFailed(_instance: number): void {}
+  /** The pod that a failed migration of an instance left on a lost target is gone. */
+  targetPodRemoved(_instance: number): void {}
 
   /**
    * An instance's volume has become unavailable, because its array is down or too few replicas are reachable.

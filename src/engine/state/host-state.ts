@@ -5,6 +5,10 @@ import type { Effect } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
 import { HOST_ABSENT, HOST_UP } from "./phases.ts";
 
+/** The agent that sends a host's heartbeats, if any does, such as the kubelet. */
+export const PLATFORM_AGENT = 1;
+const VIRT_HANDLER = 2;
+
 export abstract class HostState {
   readonly model: Model;
   readonly hostPhase: Uint8Array;
@@ -29,8 +33,8 @@ export abstract class HostState {
   readonly partitioned: Uint8Array;
   /** 1 for each host that has lost access to its shared storage. */
   readonly stalled: Uint8Array;
-  /** 1 for each host whose platform agent (such as the kubelet) is dead. */
-  readonly isAgentDead: Uint8Array;
+  /** For each host, the flags of its dead agents: `PLATFORM_AGENT` and `VIRT_HANDLER`. */
+  readonly deadAgents: Uint8Array;
   /**
    * For each Kubernetes node, 1 while the node is NotReady and its pods are therefore removed from their
    * Services' endpoints.
@@ -61,7 +65,7 @@ export abstract class HostState {
     this.isolated = arrays.uint8(hosts);
     this.partitioned = arrays.uint8(hosts);
     this.stalled = arrays.uint8(hosts);
-    this.isAgentDead = arrays.uint8(hosts);
+    this.deadAgents = arrays.uint8(hosts);
     this.isUnready = arrays.uint8(hosts);
     this.networkShare = arrays.float64(hosts).fill(1);
     this.cpuShare = arrays.float64(hosts).fill(1);
@@ -132,7 +136,7 @@ export abstract class HostState {
       this.draining[host] === 0 &&
       this.disabled[host] === 0 &&
       !this.quarantined.has(host) &&
-      this.isAgentDead[host] === 0 &&
+      this.deadAgents[host] === 0 &&
       this.isServing(host)
     );
   }
@@ -165,7 +169,10 @@ export abstract class HostState {
     if (effect === "stall") this.stalled[host] = value;
     if (effect === "partition") this.partitioned[host] = value;
     if (effect === "cut-off") this.cutOff[host] = value;
-    if (effect === "unmanage") this.isAgentDead[host] = value;
+    if (effect === "unmanage" || effect === "stop-handler") {
+      const agent = effect === "unmanage" ? PLATFORM_AGENT : VIRT_HANDLER;
+      this.deadAgents[host] = (this.deadAgents[host] & ~agent) | (value * agent);
+    }
     if (this.isolates(host, effect)) this.isolated[host] += value === 1 ? 1 : -1;
     this.hostChanged(host);
   }

@@ -323,6 +323,14 @@ export const EVENT_TABLE = {
     "{fails|fail} to migrate, because another member of {its|their} anti-affinity group is moving to the same host",
     WARNING,
   ),
+  "instance preempted": instances("{is|are} preempted by a VM of a higher priority", {
+    ...WARNING,
+    on: "instancePreempted",
+  }),
+  "migration unschedulable": instances(
+    "{holds a migration slot|hold migration slots} without a target",
+    QUIET,
+  ),
 };
 
 export type TimelineEvent = keyof typeof EVENT_TABLE;
@@ -345,6 +353,8 @@ export const PHRASES = {
   "effect ended slow": effects("{returns|return} to normal speed"),
   "effect began unmanage": effects("{loses its|lose their} management {agent|agents}"),
   "effect ended unmanage": effects("{regains its|regain their} management {agent|agents}"),
+  "effect began stop-handler": effects("{loses its|lose their} virt-handler"),
+  "effect ended stop-handler": effects("{regains its|regain their} virt-handler"),
   "host back from maintenance": hosts("{returns|return} from maintenance", QUIET),
   "instance lost with its host": instances("{goes|go} down"),
   "instance lost stopped": instances("{is|are} stopped"),

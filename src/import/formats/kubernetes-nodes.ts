@@ -300,6 +300,7 @@ function nodesOf(nodes: readonly Node[]): ListedNode[] {
       isCordoned: spec?.unschedulable,
       isNotReady: status?.conditions.some((it) => it.type === "Ready" && it.status !== "True"),
       isInMaintenance: "harvesterhci.io/maintain-status" in metadata.annotations,
+      handlerHeartbeat: Date.parse(metadata.annotations["kubevirt.io/heartbeat"] ?? "") || undefined,
       isTainted: Boolean(spec?.taints.some(({ key }) => !BUILT_IN_TAINT.test(key))),
     };
   });

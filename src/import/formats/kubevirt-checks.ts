@@ -1,6 +1,6 @@
 /** Runs the checks of KubeVirt on a running VM: whether it migrates and restarts, and which nodes take it. */
 import { lackRefusal, stateRefusal } from "../../catalog/checks/refusal.ts";
-import type { InventoryCluster } from "../inventory.ts";
+import { type InventoryCluster, maxOf, type Vm } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
 import { addFact, factOf, limitHosts, limitMigration, recordInputs } from "../restrictions.ts";
@@ -10,6 +10,10 @@ import { type CheckedCluster, launcherNeedsOf, limitByLauncher } from "./kubevir
 
 const ARCHITECTURE = "kubernetes.io/arch";
 const SCHEDULABLE = "kubevirt.io/schedulable";
+/**
+ * A heartbeat comes every 60 s, with a jitter of up to 1.2 times that (virt-handler/heartbeat/heartbeat.go).
+ */
+const HEARTBEAT_GAP_MAX = 132_000;
 /** Returns the prefix of the labels that KubeVirt gives a node for `kind`, such as `cpu-model`. */
 const prefixOf = (kind: string): string => `${kind}.node.kubevirt.io/`;
 
@@ -23,8 +27,39 @@ export function checkGuest(checked: CheckedCluster, running: RunningGuest): void
   limitByLauncher(checked, running.vm, launcherNeedsOf(running));
 }
 
-function evictionOf({ platform }: InventoryCluster, { vm }: RunningGuest): string {
+function evictionOf({ platform }: InventoryCluster, { vm }: Pick<RunningGuest, "vm">): string {
   return vm.settings.eviction ?? platformDefaultsOf(platform).eviction;
+}
+
+/** Returns what a drain tries with `vm`, by the facts so far, or undefined if it can try nothing. */
+export function drainOf(cluster: InventoryCluster, vm: Vm): "migration" | "restart" | undefined {
+  const eviction = evictionOf(cluster, { vm });
+  if (eviction === "restart") return "restart";
+  if (factOf(vm, "blocks")) return undefined;
+  if (!factOf(vm, "immovable")) return "migration";
+  return eviction === "migrate" ? undefined : "restart";
+}
+
+/**
+ * Records that nothing migrates off a node whose virt-handler has stopped (virt-handler/migration-source.go).
+ * After 300 s without a heartbeat, virt-controller marks such a node as unschedulable (watch/node/node.go).
+ */
+export function checkHandlers(cluster: InventoryCluster): void {
+  const nodes = new Map(cluster.nodes?.map((node) => [node.name, node]));
+  const newest = maxOf([...nodes.values()], ({ handlerHeartbeat }) => handlerHeartbeat);
+  for (const vm of cluster.vms) {
+    const node = nodes.get(vm.host?.name ?? "");
+    if (node === undefined || node.isNotReady || drainOf(cluster, vm) !== "migration") continue;
+    const isMarked = node.labels[SCHEDULABLE] === "false";
+    const isSilent = newest - (node.handlerHeartbeat ?? newest) > HEARTBEAT_GAP_MAX;
+    const needs = `migrates only if virt-handler runs on ${node.name}`;
+    if (isMarked && isSilent)
+      addFact(vm, "host-state", "blocks", `cannot migrate, because virt-handler has stopped on ${node.name}`);
+    else if (isMarked)
+      addFact(vm, "host-state", "migration doubt", `${needs}, which has the label ${SCHEDULABLE}=false`);
+    else if (isSilent)
+      addFact(vm, "host-state", "migration doubt", `${needs}, whose last heartbeat is overdue`);
+  }
 }
 
 function checkMigration({ cluster }: CheckedCluster, running: RunningGuest): void {

@@ -61,7 +61,6 @@ const UNUSED_SETTINGS: readonly (readonly [code: KubevirtNoteCode, applies: (gue
     "dedicated-resources",
     ({ spec: { domain } }) => domain.cpu?.dedicatedCpuPlacement || domain.memory?.hugepages,
   ],
-  ["priority-class", ({ spec }) => spec.priorityClassName],
   ["custom-scheduler", ({ spec }) => spec.schedulerName && spec.schedulerName !== "default-scheduler"],
   ["external-eviction-strategy", ({ spec }) => spec.evictionStrategy === "External"],
   ["no-automatic-restart", ({ isUnmanaged, runStrategy }) => !isUnmanaged && runStrategy === undefined],

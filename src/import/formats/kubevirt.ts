@@ -21,7 +21,7 @@ import type { Format } from "./format.ts";
 import { checkHarvester } from "./harvester-checks.ts";
 import { IRRELEVANT_FIELDS, isKubevirtObject } from "./kubernetes.ts";
 import { noteUnavailableNodes } from "./kubernetes-nodes.ts";
-import { checkGuest } from "./kubevirt-checks.ts";
+import { checkGuest, checkHandlers } from "./kubevirt-checks.ts";
 import { type HostingCluster, takeHostingClusters } from "./kubevirt-clusters.ts";
 import { type Guest, guestsIn, keyOf } from "./kubevirt-guests.ts";
 import { kubevirtRules } from "./kubevirt-rules.ts";
@@ -99,11 +99,13 @@ function addKubevirtCluster(source: HostingCluster, isOneOfSeveral: boolean, inv
   const checked = { cluster, nodeOf: (host?: InventoryHost) => host && source.nodes.get(host.name) };
   for (const each of running) checkGuest(checked, each);
   if (platform === "harvester") checkHarvester(checked, running);
+  if (inventory.keepsLiveState) checkHandlers(cluster);
   const [hasNodes, hasNoClaims] = [nodes.length > 0, cluster.vms.every(({ claims }) => !claims?.length)];
-  // The other Kubernetes objects are read later, and can still supply the inputs `pods`, `disks` and
-  // `replicas`.
+  // The other Kubernetes objects are read later, and can still supply most of these inputs.
   recordInputs(cluster, {
     pods: false,
+    quotas: false,
+    budgets: false,
     disks: hasNoClaims,
     replicas: hasNoClaims,
     "host-state": hasNodes,
@@ -161,6 +163,8 @@ function vmOf(guest: Guest, cluster: InventoryCluster): Vm {
       ? specifiedSize
       : type !== "unknown" && { cpu: type.cpu.guest, memory: type.memory.guest }),
     requests,
+    podLabels: guest.podLabels,
+    priorityClass: spec.priorityClassName ? { name: spec.priorityClassName } : undefined,
     claims: spec.volumes.flatMap(
       ({ persistentVolumeClaim, dataVolume }) => persistentVolumeClaim?.claimName ?? dataVolume?.name ?? [],
     ),

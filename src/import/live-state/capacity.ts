@@ -3,6 +3,7 @@
  * and assumed limits, which suit a yearly estimate but not one drain.
  */
 import type { LiveSite } from "../../analysis/whatif/site.ts";
+import { PAGE_TABLE_SHARE } from "../../catalog/platforms/kubevirt.ts";
 import type { Host } from "../../model/hosts.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
@@ -228,6 +229,7 @@ function byAllocationRatios(model: Model, { source, hosts }: ClusterDraft): Capa
 /** KubeVirt places the pod of a VM by its requests, into what the node's other pods leave allocatable. */
 function byRequests(model: Model, { source, index }: ClusterDraft): Capacity {
   const { placement } = model.clusters[index];
+  const withPageTables = { ...placement, overheadShare: placement.overheadShare || PAGE_TABLE_SHARE };
   const exact: Claims = {
     ofHost: ({ allocatable, podRequests }, modeled) => ({
       cores: (allocatable?.cpu ?? modeled.cores) - (podRequests?.cpu ?? 0),
@@ -238,7 +240,7 @@ function byRequests(model: Model, { source, index }: ClusterDraft): Capacity {
       reservedMemory:
         requests?.memory === undefined
           ? modeled.reservedMemory
-          : requests.memory + (requests.hasOverhead ? 0 : memoryOverheadOf(placement, modeled)),
+          : requests.memory + (requests.hasOverhead ? 0 : memoryOverheadOf(withPageTables, modeled)),
     }),
   };
   if (!source.facts.missingInputs.has("pods")) return { cautious: exact };

@@ -106,12 +106,13 @@ export const KUBEVIRT_NOTES = {
     remedy: null,
   },
   "priority-class": {
-    kind: "left out",
+    kind: "rounded",
     objects: "VM",
     affects: ["estimate", "sizing"],
     isListedLate: true,
-    text: (subject) => `The priority class of ${subject}.`,
-    remedy: null,
+    text: (subject) =>
+      `Approximated the priority of ${subject}, whose class is not exported, never preempts, or is one of more than five.`,
+    remedy: 'Add the output of "kubectl get priorityclass -o json".',
   },
   "custom-scheduler": {
     kind: "left out",

@@ -5,6 +5,10 @@ export interface MigrationPolicy {
   readonly enabled: boolean;
   /** Whether a migrating VM has two pods, of which the old one counts for required anti-affinity. */
   readonly countsOldPod?: boolean;
+  /** Whether a VM cannot migrate again while the pod of a failed migration is on a lost target. */
+  readonly awaitsTargetPod?: boolean;
+  /** The seconds for which a drain's migration without a target counts against the concurrency limits. */
+  readonly pendingTimeout?: number;
   /** The maximum number of concurrent migrations to or from one host. */
   readonly perHost: number;
   /** The maximum number of concurrent migrations from one host. */

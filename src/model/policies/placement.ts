@@ -28,6 +28,8 @@ export interface PlacementPolicy {
    * means that no such check is needed, because the scheduler counts the moves in progress.
    */
   readonly lateCheckAfter?: number;
+  /** Whether an instance that finds no room shuts down instances of a lower priority. */
+  readonly preempts?: boolean;
   /** The maximum number of instances on one host. */
   readonly maxPerHost: number;
   /** The memory that the platform reserves for each instance in addition to the guest's, in bytes. */

@@ -128,6 +128,15 @@ export interface RecoveryPolicy {
    */
   readonly retryEvery: Distribution;
   /**
+   * The unit of a quadratic back-off, in seconds, which replaces `attempts` if it is above 0. Retry n waits n
+   * * n units plus up to half of that, but at most `retryEvery`.
+   */
+  readonly backOff?: number;
+  /** The further time until the pods of a lost node are gone, if its Node is deleted rather than tainted. */
+  readonly podRemoval?: Distribution;
+  /** The seconds for which a ReadWriteOnce volume then stays attached to the lost node. */
+  readonly forcedDetach?: number;
+  /**
    * The operator's response time, in seconds: from the event that requires an operator, such as the last
    * failed restart attempt, until the operator powers the instance on.
    */

@@ -37,7 +37,7 @@ export function partsUnder(model: Structure, root: Part): Part[] {
 /** Returns the requirements of a host or domain whose loss stops running instances. */
 export function vitalTerms(requirements: readonly Requirement[]): Term[] {
   return requirements
-    .filter(({ effect }) => !["isolate", "slow", "unmanage"].includes(effect))
+    .filter(({ effect }) => !["isolate", "slow", "unmanage", "stop-handler"].includes(effect))
     .map(({ need, domains }) => ({ need, parts: domains.map((index) => ({ kind: "domain", index })) }));
 }
 

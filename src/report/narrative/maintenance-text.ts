@@ -11,6 +11,7 @@ const OBSTACLE_TEXTS: Readonly<Record<ObstacleName, (blocker?: string) => string
   "component down": (part = "a component") => `${part} is out of service`,
   "capacity needed": (host) => `admission control cannot spare ${host}`,
   "budget exhausted": (replica) => `its disruption budget protects ${replica}`,
+  "no agent": (instance) => `the agent that would migrate ${instance} is down`,
   "pod terminating": (replica) => `the pod of ${replica} is still terminating`,
   "pod unschedulable": (replica) => `no node can take the new pod of ${replica}`,
   "pod unready": (replica) => `a pod of ${replica} is not ready`,

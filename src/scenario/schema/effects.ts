@@ -10,7 +10,7 @@ import { isMap, type RawMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { map } from "./maps.ts";
 import { areShares, duration, parseMixtureWeights, quantity } from "./quantities.ts";
-import { describeValue, optional, type Type, value, word } from "./type.ts";
+import { describeValue, optional, required, type Type, value, word } from "./type.ts";
 
 export interface EffectSpec {
   /**
@@ -37,9 +37,15 @@ const EFFECTS: Readonly<Record<string, EffectSpec>> = {
   },
 };
 
+const DEAD_HANDLER = "{unmanaged: virt-handler}";
+const agent = map({
+  unmanaged: required(word("virt-handler"), "agent of KubeVirt that fails instead of the kubelet"),
+});
+
 /** Returns the word that scenarios use for a failure effect of the model, such as `hanging` for "stall". */
 export function effectName(effect: Effect): string {
   if (effect === "slow") return effect;
+  if (effect === "stop-handler") return DEAD_HANDLER;
   return Object.keys(EFFECTS).find((name) => EFFECTS[name].effect === effect) ?? effect;
 }
 
@@ -62,6 +68,7 @@ export const effect: Type<EffectSpec> = {
     anyOf: [
       { enum: Object.keys(EFFECTS) },
       { type: "object", properties: { slow: slow.schema }, required: ["slow"], additionalProperties: false },
+      agent.schema,
       {
         type: "object",
         patternProperties: { "%$|^rest$": { enum: ["down", "destroyed"] } },
@@ -81,6 +88,10 @@ export const effect: Type<EffectSpec> = {
         );
       const { network = 1, cpu = 1, pause = 0 } = node.at("slow").read(slow) ?? {};
       return { effect: "slow", slow: { network, cpu, pause }, diskLoss: 0 };
+    }
+    if (isMap(written) && Object.hasOwn(written, "unmanaged")) {
+      node.read(agent);
+      return { effect: "stop-handler", diskLoss: 0 };
     }
     if (isMap(written) && Object.keys(written).some((key) => /%$|^rest$|^[\d.]+$/.test(key)))
       return value("", {}, parseEffectMix).read(node);

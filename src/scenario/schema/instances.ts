@@ -134,7 +134,7 @@ const settingsOn = (platform: Platform) =>
     per: optional(text, "creates `count` instances for each service of this name"),
     priority: setting(
       word(...PRIORITIES),
-      "restart priority, from `highest` to `lowest`",
+      "restart priority, from `highest` to `lowest`; on KubeVirt, a VM without room preempts lower ones",
       sourced("medium", "all instances have the same priority"),
     ),
     start: setting(time, "startup time from power-on until ready"),

@@ -125,6 +125,11 @@ export const POLICY_SETTINGS: PolicySettings = {
       "never",
       "interval between further start retries; never means that an operator must act",
     ),
+    backOff: lasts(
+      "start retry n waits n x n times this long, plus up to half, but at most the retry interval",
+    ),
+    podRemoval: takes("further time until the pods of a lost node are gone, if its Node is deleted"),
+    forcedDetach: lasts("further time until a ReadWriteOnce volume is detached from a deleted Node"),
     diskTimeout: policy(
       time,
       "never",
@@ -203,6 +208,7 @@ export const POLICY_SETTINGS: PolicySettings = {
       ["moves-together", "ignored-on-restart", "one-at-a-time", "fixed-host"],
       "how instances that must stay together migrate and restart",
     ),
+    preempts: does("an instance that finds no room shuts down instances of a lower priority"),
     lateCheckAfter: limit(
       "time until a chosen host checks anti-affinity, if the scheduler ignores the moves in progress",
     ),
@@ -214,6 +220,8 @@ export const POLICY_SETTINGS: PolicySettings = {
   migration: {
     enabled: does("live migration is enabled"),
     countsOldPod: does("the old pod of a migrating VM counts for its required anti-affinity"),
+    awaitsTargetPod: does("a VM cannot migrate again until the pod on its lost target is gone"),
+    pendingTimeout: lasts("time for which a migration without a target counts against the limits"),
     perHost: policy(count(), 1000, "maximum concurrent migrations to or from one host"),
     outboundPerHost: policy(count(), 1000, "maximum concurrent migrations from one host"),
     perNetwork: policy(count(), 1000, "maximum concurrent migrations on one host's network"),

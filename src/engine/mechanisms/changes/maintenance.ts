@@ -18,27 +18,18 @@ import type { Hosts } from "../hosts.ts";
 import type { Instances } from "../instances.ts";
 import type { PlannedDrains } from "../kubernetes/planned-drains.ts";
 import type { Migrations } from "../migration/migration.ts";
-import { MAINTENANCE } from "../migration/outcomes.ts";
-import type { GroupRaces } from "../placement/group-races.ts";
-import { DEFAULT_PLACEMENT } from "../placement/options.ts";
-import { ANY_HOST, type Placement } from "../placement/placement.ts";
+import type { Placement } from "../placement/placement.ts";
 import type { Restart } from "../recovery/restart.ts";
 import type { DrainGate } from "../storage/drain-gate.ts";
+import type { DrainMoves } from "./drain-moves.ts";
 import { firstToMigrate } from "./drain-order.ts";
-import {
-  MIGRATION_FAILED,
-  NO_MANAGEMENT,
-  NO_TARGET,
-  NOT_MIGRATABLE,
-  type Obstacle,
-  REPLICAS_NEEDED,
-} from "./obstacles.ts";
+import { MIGRATION_FAILED, NOT_MIGRATABLE, type Obstacle, REPLICAS_NEEDED } from "./obstacles.ts";
 
 /** The mechanisms that `Maintenance` calls directly. */
 interface MaintenanceDeps {
   readonly migrations: Migrations;
   readonly placement: Placement;
-  readonly races: GroupRaces;
+  readonly moves: DrainMoves;
   readonly instances: Pick<Instances, "powerOff">;
   readonly hosts: Pick<Hosts, "takeOut" | "putBack">;
   readonly restart: Pick<Restart, "evict" | "hostReturned">;
@@ -186,6 +177,14 @@ export class Maintenance implements Mechanism {
     this.wakeHosts(state.clusterOf(instance));
   }
 
+  /** Ends the retry delay of the drain that `instance` has blocked, because its obstacle is gone. */
+  instanceUnblocked(instance: number): void {
+    const host = this.context.state.hostOf[instance];
+    if (host === NONE || this.stage[host] !== DRAINING) return;
+    this.context.engine.queue.cancel(this.retryTimer + host);
+    this.wakeHost(host);
+  }
+
   /** Abandons the maintenance of a host that has failed during its drain. The host is repaired instead. */
   hostLost(host: number): void {
     if (this.stage[host] === DRAINING) this.release(host);
@@ -228,7 +227,7 @@ export class Maintenance implements Mechanism {
   private continueDrain(host: number): void {
     if (this.stage[host] !== DRAINING) return;
     const { model, state, engine, parts } = this.context;
-    const { drains } = this.deps;
+    const { drains, moves } = this.deps;
     if (drains !== undefined && model.clusters[model.hosts[host].cluster].kubernetes !== undefined) {
       this.continueNodeDrain(host, drains);
       return;
@@ -236,10 +235,8 @@ export class Maintenance implements Mechanism {
     const isWaiting = engine.queue.isPending(this.retryTimer + host);
     let isEmpty =
       this.deps.migrations.headingFor(host) === 0 && this.deps.migrations.fetchingFrom(host) === 0;
-    if (!isWaiting)
-      for (const first of firstToMigrate(this.context, this.deps.placement, host))
-        if (!this.isEvicted(first)) this.migrate(first);
-    let stuck = NONE;
+    if (!isWaiting) this.requestFirstMoves(host);
+    let stuck: { instance: number; obstacle: Obstacle } | undefined;
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];
@@ -248,7 +245,9 @@ export class Maintenance implements Mechanism {
         else isEmpty = false;
       } else if (state.phase[instance] >= STARTING) {
         isEmpty = false;
-        if (state.phase[instance] === RUNNING && !isWaiting && !this.migrate(instance)) stuck = instance;
+        const obstacle =
+          state.phase[instance] === RUNNING && !isWaiting ? moves.migrate(instance) : undefined;
+        if (obstacle !== undefined) stuck = { instance, obstacle };
       }
       instance = next;
     }
@@ -257,7 +256,16 @@ export class Maintenance implements Mechanism {
       // replicas are rebuilt.
       if (this.deps.volumes.canSpare(host)) this.beginWork(host);
       else this.block(host, REPLICAS_NEEDED, host);
-    } else if (stuck !== NONE) this.block(host, this.obstacleTo(stuck), parts.firstInstance + stuck);
+    } else if (stuck !== undefined) this.block(host, stuck.obstacle, parts.firstInstance + stuck.instance);
+  }
+
+  private requestFirstMoves(host: number): void {
+    const { model, state } = this.context;
+    const { moves, placement } = this.deps;
+    if (model.clusters[model.hosts[host].cluster].migration.pendingTimeout)
+      for (const vm of state.instancesOn(host)) if (!this.isEvicted(vm)) moves.holdSlotIfUnschedulable(vm);
+    for (const vm of firstToMigrate(this.context, placement, host))
+      if (!this.isEvicted(vm)) moves.migrate(vm);
   }
 
   /**
@@ -279,39 +287,12 @@ export class Maintenance implements Mechanism {
     return this.deps.drains === undefined || this.deps.drains.prepareToStop(instance, true) === "drained";
   }
 
-  /** Returns why no migration of `instance` could be requested. */
-  private obstacleTo(instance: number): Obstacle {
-    const { model, state } = this.context;
-    const { migratable, cluster } = state.groupOf(instance);
-    if (!migratable || !model.clusters[cluster].migration.enabled) return NOT_MIGRATABLE;
-    return state.isManaged(cluster) ? NO_TARGET : NO_MANAGEMENT;
-  }
-
   /** Returns whether a drain restarts `instance` on another host instead of migrating it. */
   private isEvicted(instance: number): boolean {
     const { model, state } = this.context;
     const { eviction, migratable, restartsElsewhere, cluster } = state.groupOf(instance);
     if (eviction === "migrate" || !restartsElsewhere) return false;
     return eviction === "restart" || !migratable || !model.clusters[cluster].migration.enabled;
-  }
-
-  /**
-   * Requests a migration of `instance` unless it is already migrating. Returns false if none could be
-   * requested. A migration that loses a race has been requested, and has failed at once.
-   */
-  private migrate(instance: number): boolean {
-    const { migrations, placement, races } = this.deps;
-    if (migrations.isMigrating(instance)) return true;
-    const target = placement.choose(instance, DEFAULT_PLACEMENT, ANY_HOST);
-    if (target < 0 || !migrations.isPossible(instance, target)) return false;
-    if (races.rivalOf(instance, DEFAULT_PLACEMENT) !== NONE) {
-      const { state, parts, events } = this.context;
-      events.noted("migration refused by race", instance);
-      this.block(state.hostOf[instance], MIGRATION_FAILED, parts.firstInstance + instance);
-      return true;
-    }
-    races.moveBegan(instance);
-    return migrations.request(instance, target, MAINTENANCE);
   }
 
   /**
@@ -402,7 +383,7 @@ export class Maintenance implements Mechanism {
   private skip(host: number): void {
     const { state } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
-      this.deps.migrations.cancelQueued(instance);
+      this.deps.moves.cancel(instance);
       this.deps.drains?.cancel(instance);
     }
     this.release(host);

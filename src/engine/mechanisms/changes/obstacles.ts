@@ -12,10 +12,11 @@ export const OBSTACLES = [
   "pod terminating",
   "pod unschedulable",
   "pod unready",
+  "no agent",
 ] as const;
 export type ObstacleName = (typeof OBSTACLES)[number];
 /** A reason why a drain is blocked or a rollout waits, as an index into `OBSTACLES`. */
-export type Obstacle = 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10;
+export type Obstacle = 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11;
 export const NOT_MIGRATABLE = 0;
 /** The obstacle to a drain when no host can accept an instance that must migrate. */
 export const NO_TARGET = 1;
@@ -31,3 +32,5 @@ export const BUDGET_EXHAUSTED = 7;
 export const POD_TERMINATING = 8;
 export const POD_UNSCHEDULABLE = 9;
 export const POD_UNREADY = 10;
+/** The obstacle when the agent that would migrate an instance off its host is dead. */
+export const NO_AGENT = 11;

@@ -122,6 +122,12 @@ export class Migrations implements Mechanism, CopyListener {
    * placement rules with `Placement`.
    */
   isPossible(instance: number, target: number): boolean {
+    const { state } = this.context;
+    return this.mayLeave(instance) && state.hostOf[instance] !== target && state.isOpen(target);
+  }
+
+  /** Returns whether `isPossible` would hold for a suitable target. */
+  mayLeave(instance: number): boolean {
     const { model, state } = this.context;
     const group = state.groupOf(instance);
     return (
@@ -129,10 +135,8 @@ export class Migrations implements Mechanism, CopyListener {
       group.migratable &&
       state.phase[instance] === RUNNING &&
       this.stage[instance] === IDLE &&
-      this.context.state.isManaged(group.cluster) &&
-      state.hostOf[instance] !== target &&
-      this.canMigrateFrom(state.hostOf[instance]) &&
-      state.isOpen(target)
+      state.isManaged(group.cluster) &&
+      this.canMigrateFrom(state.hostOf[instance])
     );
   }
 
@@ -293,17 +297,40 @@ export class Migrations implements Mechanism, CopyListener {
     this.beginQueued(cluster);
   }
 
-  private mayBegin(instance: number): boolean {
+  /**
+   * Counts a migration from `source` that has no target against the limits. Returns false if one is reached.
+   */
+  takeSlot(source: number): boolean {
+    if (!this.hasSlotAt(source)) return false;
+    this.outbound[source]++;
+    this.active[this.context.model.hosts[source].cluster]++;
+    return true;
+  }
+
+  freeSlot(source: number): void {
+    const { cluster } = this.context.model.hosts[source];
+    this.outbound[source]--;
+    this.active[cluster]--;
+    this.beginQueued(cluster);
+  }
+
+  private hasSlotAt(source: number): boolean {
     const { model, state } = this.context;
-    const cluster = state.clusterOf(instance);
-    const maxPerHost = this.maxPerHost[cluster];
-    const source = this.source[instance];
+    const { cluster } = model.hosts[source];
     return (
       this.active[cluster] < model.clusters[cluster].migration.perCluster &&
-      this.activeOnHost[source] < maxPerHost &&
-      this.activeOnHost[this.target[instance]] < maxPerHost &&
       this.outbound[source] < this.maxOutbound[cluster] &&
-      this.context.state.isManaged(cluster)
+      state.isManaged(cluster)
+    );
+  }
+
+  private mayBegin(instance: number): boolean {
+    const maxPerHost = this.maxPerHost[this.context.state.clusterOf(instance)];
+    const source = this.source[instance];
+    return (
+      this.hasSlotAt(source) &&
+      this.activeOnHost[source] < maxPerHost &&
+      this.activeOnHost[this.target[instance]] < maxPerHost
     );
   }
 
@@ -504,7 +531,7 @@ export class Migrations implements Mechanism, CopyListener {
       state.cutOff[host] === 0 &&
       state.isolated[host] === 0 &&
       state.partitioned[host] === 0 &&
-      state.isAgentDead[host] === 0 &&
+      state.deadAgents[host] === 0 &&
       state.stalled[host] === 0
     );
   }

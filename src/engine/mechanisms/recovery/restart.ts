@@ -16,6 +16,7 @@ import type { Times } from "../../../kernel/times.ts";
 import { LOST, OFF, RUNNING, STARTING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Instances } from "../instances.ts";
+import type { VmPreemption } from "../placement/preemption.ts";
 import { ManualStarts } from "../responders/people.ts";
 import type { Responders } from "../responders/responders.ts";
 import { InstanceStarts, type StartsDeps } from "./starts.ts";
@@ -239,9 +240,12 @@ export class Restart implements Mechanism {
    * on any host with capacity.
    */
   evict(instance: number, shutDown = 0): void {
-    this.context.events.instanceStopping(instance);
-    this.instances.lose(instance);
-    this.starts.requestAfter(instance, shutDown);
+    this.starts.evict(instance, shutDown);
+  }
+
+  /** Shuts down the victims of a preemption by `instance`, and requests their restarts. */
+  preempt(preemption: VmPreemption, instance: number): void {
+    this.starts.preempt(preemption, instance);
   }
 
   /** Retries a waiting start of `instance` after its volume has become available or unavailable. */

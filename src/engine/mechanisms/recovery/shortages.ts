@@ -76,7 +76,7 @@ export class RestartShortages {
     const { model, engine, state } = context;
     const { start, items } = state.rules.ofInstance;
     const ofGroup = model.groups.map(
-      ({ cpuClass, numaBound, hugePages, minimumHost, localDisk, recovery }, group) =>
+      ({ cpuClass, numaBound, hugePages, minimumHost, localDisk, recovery, cluster, priority }, group) =>
         JSON.stringify([
           state.totals.claimOf[group],
           cpuClass,
@@ -85,6 +85,7 @@ export class RestartShortages {
           minimumHost,
           localDisk,
           recovery?.by,
+          model.clusters[cluster].placement.preempts && priority,
         ]),
     );
     this.kindOf = denseIds(

@@ -19,8 +19,10 @@ import type { AdmissionControl } from "../placement/admission.ts";
 import type { GroupRaces } from "../placement/group-races.ts";
 import { DEFAULT_PLACEMENT, type PlacementOptions, restartOptionsOf } from "../placement/options.ts";
 import { ANY_HOST, type Placement } from "../placement/placement.ts";
+import type { Preemptions, VmPreemption } from "../placement/preemption.ts";
 import { FIX_GUEST_TASK, RESET_GUEST_TASK, START_GUEST_TASK } from "../responders/guest-work.ts";
 import type { ManualStarts } from "../responders/people.ts";
+import { drawRetryTime, hasRetrySchedule } from "./back-off.ts";
 import type { Detection } from "./detection.ts";
 import { neededByClusterManagement } from "./management-needs.ts";
 import { PowerOns } from "./power-ons.ts";
@@ -37,6 +39,7 @@ export interface StartsDeps {
   readonly detection: Detection;
   readonly people: ManualStarts;
   readonly races: GroupRaces;
+  readonly preemptions: Preemptions;
   readonly reservedHosts: ReservedHosts;
 }
 
@@ -326,11 +329,13 @@ export class InstanceStarts {
   }
 
   /**
-   * Requests the restart of `instance` once its graceful shutdown, which takes `shutDown` seconds, is
-   * complete. If its run strategy leaves it off, notifies responders instead.
+   * Shuts `instance` down gracefully, which takes `shutDown` seconds, and then requests its restart. If its
+   * run strategy leaves it off, notifies responders instead.
    */
-  requestAfter(instance: number, shutDown: number): void {
-    const { engine, state } = this.context;
+  evict(instance: number, shutDown: number): void {
+    const { engine, state, events } = this.context;
+    events.instanceStopping(instance);
+    this.deps.instances.lose(instance);
     const { restartsElsewhere, staysOffAfterShutdown } = state.groupOf(instance);
     this.journal.changing(instance);
     this.wasShutDown[instance] = 1;
@@ -445,7 +450,7 @@ export class InstanceStarts {
     if (
       isUnissued &&
       this.shortages.cachedShortageOf(instance) !== WAITS_FOR_CAPACITY &&
-      this.deps.placement.hasPlaceFor(instance, this.restartOptions[cluster]) &&
+      this.canGetRoom(instance, this.restartOptions[cluster]) &&
       this.awaitsManualStart(instance)
     )
       return this.isRequested[instance] === 0;
@@ -474,6 +479,12 @@ export class InstanceStarts {
         return true;
       }
       shortage = this.deps.placement.hasPlaceFor(instance, options) ? WAITS_FOR_HOST : WAITS_FOR_CAPACITY;
+      const mayPreempt = !isNew && shortage === WAITS_FOR_CAPACITY;
+      const preemption = mayPreempt ? this.deps.preemptions.find(instance, options) : undefined;
+      if (preemption !== undefined) {
+        this.startHandled(instance, preemption.host, this.preempt(preemption, instance));
+        return true;
+      }
       if (!isNew) this.shortages.foundNone(instance, shortage);
     }
     if (shortage === WAITS_FOR_HOST) return false;
@@ -485,6 +496,23 @@ export class InstanceStarts {
     events.restartFailed(instance);
     this.giveUp(instance);
     return true;
+  }
+
+  private canGetRoom(instance: number, options: PlacementOptions): boolean {
+    const { placement, preemptions } = this.deps;
+    return placement.hasPlaceFor(instance, options) || preemptions.find(instance, options) !== undefined;
+  }
+
+  /** Shuts down the victims of a preemption by `instance`, and returns the seconds that this takes. */
+  preempt({ host, victims }: VmPreemption, instance: number): number {
+    const { model, engine, events } = this.context;
+    const { shutDown } = model.clusters[model.hosts[host].cluster].recovery;
+    const seconds = sample(shutDown, engine.streams, this.retryStream[instance]);
+    for (const victim of victims) {
+      events.instancePreempted(victim, host, instance);
+      this.evict(victim, seconds);
+    }
+    return seconds;
   }
 
   private attemptOnReservedHost(instance: number, host: number, cluster: number): boolean {
@@ -537,10 +565,10 @@ export class InstanceStarts {
    */
   private attemptWithoutStorage(instance: number, cluster: number): boolean {
     const { model, engine, events } = this.context;
-    const { attempts, retryEvery, failsWithoutStorage } = model.clusters[cluster].recovery;
-    if (failsWithoutStorage && !this.people.areWorkingOn(instance))
+    const { recovery } = model.clusters[cluster];
+    if (recovery.failsWithoutStorage && !this.people.areWorkingOn(instance))
       return this.failEvacuation(instance, "storage");
-    if (attempts.length === 0 || this.people.areWorkingOn(instance)) {
+    if (!hasRetrySchedule(recovery) || this.people.areWorkingOn(instance)) {
       this.markBlocked(instance);
       events.instanceStranded(instance);
       return false;
@@ -550,10 +578,8 @@ export class InstanceStarts {
     const failed = this.failed[instance]++;
     if (failed === 0) this.firstAttempt.set(instance, now);
     events.restartFailed(instance);
-    const next =
-      failed < attempts.length
-        ? this.firstAttempt.of(instance) + attempts[failed]
-        : now + sample(retryEvery, engine.streams, this.retryStream[instance]);
+    const times = { now, first: this.firstAttempt.of(instance) };
+    const next = drawRetryTime(recovery, failed + 1, times, engine.streams, this.retryStream[instance]);
     if (next === Number.POSITIVE_INFINITY) this.giveUp(instance);
     else engine.queue.schedule(this.retryTimer + instance, Math.max(now, next));
     return true;
@@ -603,9 +629,9 @@ export class InstanceStarts {
 
   /**
    * Starts `instance` on `host` after the time that the platform needs to prepare a restart. An instance with
-   * ephemeral disks loses them if it changes hosts.
+   * ephemeral disks loses them if it changes hosts. `wait` is the time until the host has room, in seconds.
    */
-  private startHandled(instance: number, host: number): void {
+  private startHandled(instance: number, host: number, wait = 0): void {
     const lostOn = this.lostOn[instance];
     const isRecreated =
       this.isNew[instance] === 0 &&
@@ -613,8 +639,22 @@ export class InstanceStarts {
       lostOn !== host;
     const handling = this.powerOns.begin(instance, host, lostOn);
     if (lostOn !== host) this.deps.races.moveBegan(instance, handling);
-    this.startOn(instance, host, handling);
+    this.startOn(instance, host, handling + wait + this.drawReleaseTime(instance, lostOn));
     if (isRecreated) this.context.events.instanceDiskLost(instance);
+  }
+
+  /**
+   * Returns the seconds until a deleted Node releases the pod and the volumes of `instance`, if it is lost.
+   */
+  private drawReleaseTime(instance: number, lostOn: number): number {
+    const { model, state, engine } = this.context;
+    const { cluster, migratable, hangsWithHost } = state.groupOf(instance);
+    const { podRemoval, forcedDetach = 0 } = model.clusters[cluster].recovery;
+    if (podRemoval === undefined || forcedDetach === 0 || lostOn === NONE || state.isConnected(lostOn))
+      return 0;
+    // A scenario describes a ReadWriteOnce volume as shared storage without live migration.
+    const detach = hangsWithHost && !migratable ? forcedDetach : 0;
+    return sample(podRemoval, engine.streams, this.retryStream[instance]) + detach;
   }
 
   startOn(instance: number, host: number, handling: number): void {

@@ -9,10 +9,12 @@ import { grouped } from "../../../text/format/grouped.ts";
 import type { InventoryCluster, InventoryHost, Vm } from "../../inventory.ts";
 import { addFact, limitHosts, recordInputs } from "../../restrictions.ts";
 import { type CheckedCluster, launcherNeedsFromPod, limitByLauncher } from "../kubevirt-launchers.ts";
+import { checkLauncherLimits, type Launchers } from "./launcher-limits.ts";
 import { replicaHostsByVolume, replicaReserves } from "./longhorn.ts";
 import type { Manifests } from "./manifests.ts";
 import { keyOf, namespaceOf, type WorkloadNotes } from "./objects.ts";
 import { controllerOf, hasFinished, isPodOfVm } from "./pods.ts";
+import { resolvePriority } from "./priorities.ts";
 import { podRequest } from "./requests.ts";
 import type { ObjectIdentity, PodManifest } from "./schemas.ts";
 import { type ClaimFacts, ClusterVolumes } from "./volumes.ts";
@@ -22,7 +24,16 @@ export function addKubevirtCompanions(
   manifests: Manifests,
   notes: WorkloadNotes,
 ): void {
-  addRequests(cluster, manifests.pods);
+  const launchers = addRequests(cluster, manifests.pods);
+  for (const vm of cluster.vms) {
+    const name = vm.priorityClass?.name;
+    const priority = resolvePriority(
+      { priorityClassName: name },
+      launchers.get(vm)?.spec,
+      manifests.priorityClasses,
+    );
+    if (name !== undefined || priority.value) vm.priorityClass = { name, ...priority };
+  }
   const volumes = new ClusterVolumes(manifests, cluster.nodes ?? [], notes);
   const claims = new Set(manifests.claims.map(({ metadata }) => keyOf(metadata)));
   const holdersOf = replicaHostsByVolume(cluster.hosts, manifests);
@@ -39,6 +50,8 @@ export function addKubevirtCompanions(
       checkReach(cluster, vm, name, claim);
       checkReplicas(cluster, vm, name, claim, holdersOf.get(claim.volumeName));
     }
+  // The claims decide which VMs can migrate, so this check comes last.
+  if (notes.keepsLiveState) checkLauncherLimits(cluster, manifests, launchers);
 }
 
 function identityOf({ name, namespace }: Vm): ObjectIdentity {
@@ -47,14 +60,15 @@ function identityOf({ name, namespace }: Vm): ObjectIdentity {
 
 /**
  * Applies the resource requests and node selector of each VM's pod to the VM, and records the requests of all
- * other pods as capacity held on their hosts.
+ * other pods as capacity held on their hosts. Returns the pod of each VM.
  */
-function addRequests(cluster: InventoryCluster, pods: readonly PodManifest[]): void {
+function addRequests(cluster: InventoryCluster, pods: readonly PodManifest[]): Launchers {
   const { hosts, vms, facts } = cluster;
   const nodes = new Map(cluster.nodes?.map((node) => [node.name, node]));
   const checked: CheckedCluster = { cluster, nodeOf: (host) => host && nodes.get(host.name) };
   const bound = pods.filter((pod) => pod.spec?.nodeName && !hasFinished(pod));
-  if (bound.length === 0) return;
+  const launchers = new Map<Vm, PodManifest>();
+  if (bound.length === 0) return launchers;
   facts.missingInputs.delete("pods");
   const requestsOf = (some: readonly PodManifest[], resource: string): number =>
     sumBy(some, ({ spec }) => spec && podRequest(spec, resource));
@@ -67,6 +81,7 @@ function addRequests(cluster: InventoryCluster, pods: readonly PodManifest[]): v
       others.push(pod);
       continue;
     }
+    launchers.set(vm, pod);
     limitByLauncher(checked, vm, launcherNeedsFromPod(pod, pod.spec));
     if (requestsOf([pod], "memory") > 0)
       vm.requests = { cpu: requestsOf([pod], "cpu"), memory: requestsOf([pod], "memory"), hasOverhead: true };
@@ -76,6 +91,7 @@ function addRequests(cluster: InventoryCluster, pods: readonly PodManifest[]): v
     const own = podsOn.get(host.name) ?? [];
     host.podRequests = { cpu: requestsOf(own, "cpu"), memory: requestsOf(own, "memory") };
   }
+  return launchers;
 }
 
 function checkReach(cluster: InventoryCluster, vm: Vm, name: string, claim: ClaimFacts): void {

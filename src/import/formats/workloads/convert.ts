@@ -18,6 +18,7 @@ import { labelOf, namespaceOf, noteOn, replicasOf, type WorkloadNotes, withRepli
 import { spreadOverRacks } from "./operators/racks.ts";
 import { requestPaths } from "./paths/request-paths.ts";
 import { podsOfReplicas } from "./pods.ts";
+import { resolvePriority } from "./priorities.ts";
 import { realWorkloadDescriber } from "./real-workloads.ts";
 import { otherRequests, requestOf } from "./requests.ts";
 import type { PodTemplateSpec, PriorityClassManifest, WorkloadManifest } from "./schemas.ts";
@@ -25,11 +26,6 @@ import { keepsDataOnHost, servicesByWorkload, softwareOf, storeGuessOf } from ".
 import { ClusterVolumes, type WorkloadStorage } from "./volumes.ts";
 import { WorkloadIndex } from "./workload-index.ts";
 
-/** The priority classes that every cluster has (pkg/apis/scheduling/types.go). */
-const SYSTEM_PRIORITIES = new Map([
-  ["system-cluster-critical", 2_000_000_000],
-  ["system-node-critical", 2_000_001_000],
-]);
 /** The scenario's defaults for a pod's start time and for its toleration of a lost node, in seconds. */
 const [DEFAULT_START, DEFAULT_TOLERATION] = [20, 300];
 /** The default of `terminationGracePeriodSeconds` in Kubernetes. */
@@ -218,21 +214,13 @@ function priorityOf(
   notes: WorkloadNotes,
 ): Pick<InventoryWorkload, "priority" | "preempts"> {
   const template = workload.spec.template.spec;
-  const name = template.priorityClassName;
-  // If several classes are the global default, admission takes the lowest.
-  const [found] = classes
-    .filter(({ metadata, globalDefault }) => (name ? metadata.name === name : globalDefault))
-    .sort((a, b) => (a.value ?? 0) - (b.value ?? 0));
-  const priority = found
-    ? (found.value ?? 0)
-    : (SYSTEM_PRIORITIES.get(name ?? "") ?? pod?.priority ?? template.priority);
+  const { value: priority, preempts } = resolvePriority(template, pod, classes);
   addNote(
     notes,
     "missing-priority-classes",
-    name && priority === undefined ? [{ name: labelOf(workload) }] : [],
+    template.priorityClassName && priority === undefined ? [{ name: labelOf(workload) }] : [],
   );
-  const policy = found?.preemptionPolicy ?? template.preemptionPolicy ?? pod?.preemptionPolicy;
-  return { priority: priority ?? 0, preempts: policy !== "Never" };
+  return { priority: priority ?? 0, preempts };
 }
 
 /**

@@ -1,15 +1,13 @@
 /** Applies the LimitRanges of a namespace to new pods, as the admission plugin LimitRanger does. */
 import { z } from "zod";
 import { grouped } from "../../../text/format/grouped.ts";
-import { AMOUNT, optionalList } from "../../formats/kubernetes.ts";
+import { optionalList } from "../../formats/kubernetes.ts";
 import type { Manifests } from "../../formats/workloads/manifests.ts";
 import { namespaceOf } from "../../formats/workloads/objects.ts";
+import { RESOURCE_AMOUNTS } from "../../formats/workloads/quota-usage.ts";
 import { podLimit, podRequest } from "../../formats/workloads/requests.ts";
-import { METADATA, maybe, type PodTemplateSpec, text } from "../../formats/workloads/schemas.ts";
+import { METADATA, type PodTemplateSpec, text } from "../../formats/workloads/schemas.ts";
 import type { LiveCluster } from "./live-cluster.ts";
-
-/** The schema of quantities by resource name. */
-export const RESOURCE_AMOUNTS = maybe(z.record(z.string(), AMOUNT)).transform((amounts) => amounts ?? {});
 
 const LIMIT = z.object({
   type: text,

@@ -1,36 +1,16 @@
 /** Finds the pods whose replacements a ResourceQuota would reject (pkg/quota/v1/evaluator/core/pods.go). */
-import { z } from "zod";
-import { valueAt } from "../../../scenario/paths.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import { grouped } from "../../../text/format/grouped.ts";
-import { optionalList } from "../../formats/kubernetes.ts";
-import { meetsAll } from "../../formats/kubernetes-selectors.ts";
 import { labelOf, namespaceOf, replicasOf } from "../../formats/workloads/objects.ts";
-import { podLimit, podRequest } from "../../formats/workloads/requests.ts";
-import { METADATA, maybe, type PodTemplateSpec } from "../../formats/workloads/schemas.ts";
-import { RESOURCE_AMOUNTS } from "./limit-ranges.ts";
+import {
+  isInScope,
+  QUOTA,
+  QUOTA_ROUNDING,
+  type QuotaManifest,
+  usageIn,
+} from "../../formats/workloads/quota-usage.ts";
+import type { PodTemplateSpec } from "../../formats/workloads/schemas.ts";
 import type { LiveCluster, LivePod, Successor } from "./live-cluster.ts";
-
-const SCOPE = z.object({
-  scopeName: z.string(),
-  operator: z.enum(["In", "NotIn", "Exists", "DoesNotExist"]),
-  values: optionalList(z.string()),
-});
-const QUOTA = z.object({
-  metadata: METADATA,
-  spec: z.object({
-    hard: RESOURCE_AMOUNTS,
-    scopes: optionalList(z.string()),
-    scopeSelector: maybe(z.object({ matchExpressions: optionalList(SCOPE) })),
-  }),
-  status: maybe(z.object({ used: RESOURCE_AMOUNTS })),
-});
-type QuotaManifest = z.infer<typeof QUOTA>;
-
-/**
- * The factor by which usage may exceed a quota, to allow for rounding errors in sums of decimal fractions.
- */
-const ROUNDING = 1 + 1e-9;
 
 export function checkQuotas(cluster: LiveCluster): void {
   cluster.requireKind("quotas", "ResourceQuota");
@@ -90,7 +70,7 @@ function checkResource(
     ]),
   );
   const usedByOthers = (quota.status?.used[resource] ?? sumBy(pods, usageOf)) - sumBy(movable, usageOf);
-  const limit = quota.spec.hard[resource] * ROUNDING - usedByOthers;
+  const limit = quota.spec.hard[resource] * QUOTA_ROUNDING - usedByOthers;
   // A quota that has room for any mix of old and new pods needs no simulation.
   if (sumBy([...users.values()], ({ exported, later }) => Math.max(exported, later)) > limit)
     cluster.draft.quotas.push({
@@ -106,13 +86,6 @@ function checkResource(
   }
 }
 
-/** Returns what a pod uses of a `resource` of a quota, such as `limits.memory`. */
-function usageIn(pod: PodTemplateSpec, resource: string): number {
-  if (resource === "pods" || resource === "count/pods") return 1;
-  const name = resource.replace(/^(requests|limits)\./, "");
-  return resource.startsWith("limits.") ? podLimit(pod, name) : podRequest(pod, name);
-}
-
 /**
  * Returns true if `resource` is a CPU or memory request or limit that a container of `pod` does not state. A
  * quota on that resource rejects such a pod.
@@ -123,33 +96,4 @@ function omits(pod: PodTemplateSpec, resource: string): boolean {
   return [...pod.containers, ...pod.initContainers].some(
     ({ resources }) => resources?.[kind as "requests" | "limits"]?.[name] === undefined,
   );
-}
-
-function isInScope({ spec }: QuotaManifest, successor: Pick<Successor, "spec" | "raw">): boolean {
-  const pod = successor.spec;
-  const isBestEffort = ["cpu", "memory"].every((name) => podRequest(pod, name) === 0);
-  const hasDeadline = valueAt(successor.raw, ["spec", "activeDeadlineSeconds"]) !== undefined;
-  const crossesNamespaces = [pod.affinity?.podAffinity, pod.affinity?.podAntiAffinity]
-    .flatMap((affinity) => [
-      ...(affinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
-      ...(affinity?.preferredDuringSchedulingIgnoredDuringExecution.map(
-        ({ podAffinityTerm }) => podAffinityTerm,
-      ) ?? []),
-    ])
-    .some(({ namespaces, namespaceSelector }) => namespaces.length > 0 || namespaceSelector !== undefined);
-  // The scopes of a pod act like labels, which the scopes of the quota select.
-  const scopes = {
-    [isBestEffort ? "BestEffort" : "NotBestEffort"]: "",
-    [hasDeadline ? "Terminating" : "NotTerminating"]: "",
-    ...(crossesNamespaces && { CrossNamespacePodAffinity: "" }),
-    ...(pod.priorityClassName && { PriorityClass: pod.priorityClassName }),
-  };
-  const requirements = [
-    ...spec.scopes.map((key) => ({ key, operator: "Exists" as const, values: [] })),
-    ...(spec.scopeSelector?.matchExpressions ?? []).map(({ scopeName: key, ...others }) => ({
-      key,
-      ...others,
-    })),
-  ];
-  return meetsAll(requirements, scopes);
 }

@@ -1,13 +1,16 @@
 import { describe, expect, it } from "vitest";
+import { DrainMoves } from "../../../../../src/engine/mechanisms/changes/drain-moves.ts";
 import { HostStages } from "../../../../../src/engine/mechanisms/changes/host-stages.ts";
 import { Maintenance } from "../../../../../src/engine/mechanisms/changes/maintenance.ts";
 import { Rollouts } from "../../../../../src/engine/mechanisms/changes/rollouts.ts";
 import { Links } from "../../../../../src/engine/mechanisms/links.ts";
 import { Migrations } from "../../../../../src/engine/mechanisms/migration/migration.ts";
 import { REBALANCING } from "../../../../../src/engine/mechanisms/migration/outcomes.ts";
+import { UnschedulableMigrations } from "../../../../../src/engine/mechanisms/migration/unschedulable-migrations.ts";
 import { AdmissionControl } from "../../../../../src/engine/mechanisms/placement/admission.ts";
 import { GroupRaces } from "../../../../../src/engine/mechanisms/placement/group-races.ts";
 import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import { Preemptions } from "../../../../../src/engine/mechanisms/placement/preemption.ts";
 import type { DrainGate } from "../../../../../src/engine/mechanisms/storage/drain-gate.ts";
 import {
   HOST_DOWN,
@@ -69,7 +72,14 @@ function setUp(
   const maintenance = new Maintenance(context, {
     migrations,
     placement,
-    races: new GroupRaces(context, placement),
+    moves: new DrainMoves(context, {
+      migrations,
+      placement,
+      races: new GroupRaces(context, placement),
+      preemptions: new Preemptions(context, placement),
+      lostTargets: { blocks: () => false },
+      unschedulable: new UnschedulableMigrations(context, migrations),
+    }),
     instances,
     hosts,
     restart: {

@@ -1,0 +1,98 @@
+/**
+ * Requests the migration of one instance off a draining host, with the rules that a platform has for that.
+ */
+import { NONE } from "../../../kernel/none.ts";
+import type { Context } from "../context.ts";
+import type { LostTargets } from "../migration/lost-targets.ts";
+import type { Migrations } from "../migration/migration.ts";
+import { MAINTENANCE } from "../migration/outcomes.ts";
+import type { UnschedulableMigrations } from "../migration/unschedulable-migrations.ts";
+import type { GroupRaces } from "../placement/group-races.ts";
+import { DEFAULT_PLACEMENT } from "../placement/options.ts";
+import { ANY_HOST, type Placement } from "../placement/placement.ts";
+import type { Preemptions } from "../placement/preemption.ts";
+import type { Restart } from "../recovery/restart.ts";
+import {
+  MIGRATION_FAILED,
+  NO_AGENT,
+  NO_MANAGEMENT,
+  NO_TARGET,
+  NOT_MIGRATABLE,
+  type Obstacle,
+  POD_TERMINATING,
+} from "./obstacles.ts";
+
+interface DrainMovesDeps {
+  readonly migrations: Migrations;
+  readonly placement: Placement;
+  readonly races: GroupRaces;
+  readonly preemptions: Preemptions;
+  readonly lostTargets: LostTargets;
+  readonly unschedulable: UnschedulableMigrations;
+  readonly restart: Pick<Restart, "preempt">;
+}
+
+export class DrainMoves {
+  private readonly context: Context;
+  private readonly deps: DrainMovesDeps;
+
+  constructor(context: Context, deps: DrainMovesDeps) {
+    this.context = context;
+    this.deps = deps;
+  }
+
+  /**
+   * Requests a migration of `instance` unless it is already migrating. Returns the obstacle, if there is one.
+   */
+  migrate(instance: number): Obstacle | undefined {
+    const { migrations, placement, races, lostTargets, unschedulable } = this.deps;
+    if (migrations.isMigrating(instance)) return undefined;
+    if (lostTargets.blocks(instance)) return POD_TERMINATING;
+    if (!migrations.mayLeave(instance)) return this.whyItStays(instance);
+    const chosen = placement.choose(instance, DEFAULT_PLACEMENT, ANY_HOST);
+    const target = chosen === NONE ? this.makeRoomFor(instance) : chosen;
+    if (target === NONE) {
+      unschedulable.begin(instance);
+      return NO_TARGET;
+    }
+    if (races.rivalOf(instance, DEFAULT_PLACEMENT) !== NONE) {
+      this.context.events.noted("migration refused by race", instance);
+      return MIGRATION_FAILED;
+    }
+    races.moveBegan(instance);
+    unschedulable.end(instance);
+    return migrations.request(instance, target, MAINTENANCE) ? undefined : NO_TARGET;
+  }
+
+  /**
+   * Gives a migration slot to `instance` if no host can take it. KubeVirt starts its migrations in no fixed
+   * order, so a drain calls this before it requests any, which is the slowest order.
+   */
+  holdSlotIfUnschedulable(instance: number): void {
+    const { migrations, placement, preemptions, lostTargets, unschedulable } = this.deps;
+    if (!migrations.mayLeave(instance) || lostTargets.blocks(instance)) return;
+    if (placement.hasPlaceFor(instance, DEFAULT_PLACEMENT)) return;
+    if (preemptions.find(instance, DEFAULT_PLACEMENT) === undefined) unschedulable.begin(instance);
+  }
+
+  /** Withdraws the migration of `instance` unless it is under way. */
+  cancel(instance: number): void {
+    this.deps.migrations.cancelQueued(instance);
+    this.deps.unschedulable.end(instance);
+  }
+
+  private makeRoomFor(instance: number): number {
+    const preemption = this.deps.preemptions.find(instance, DEFAULT_PLACEMENT);
+    if (preemption === undefined) return NONE;
+    this.deps.restart.preempt(preemption, instance);
+    return preemption.host;
+  }
+
+  private whyItStays(instance: number): Obstacle {
+    const { model, state } = this.context;
+    const { migratable, cluster } = state.groupOf(instance);
+    if (!migratable || !model.clusters[cluster].migration.enabled) return NOT_MIGRATABLE;
+    if (!state.isManaged(cluster)) return NO_MANAGEMENT;
+    return state.deadAgents[state.hostOf[instance]] === 0 ? NO_TARGET : NO_AGENT;
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * Keeps a KubeVirt VM from being drained while the pod of its failed migration is on a lost node
+ * (watch/drain/evacuation/evacuation.go). That pod is gone once the node returns, or once fencing or
+ * responders have freed the node's pods.
+ */
+import { sample } from "../../../kernel/distributions.ts";
+import { NONE } from "../../../kernel/none.ts";
+import { ShortLists } from "../../../kernel/short-lists.ts";
+import type { Context, Mechanism } from "../context.ts";
+import type { Responders } from "../responders/responders.ts";
+
+export class LostTargets implements Mechanism {
+  readonly hasUnfinishedWork = false;
+  private readonly context: Context;
+  private readonly responders: Responders;
+  private readonly timer: number;
+  private readonly streams: Int32Array;
+  /** For each instance, the lost host that has the pod of its failed migration, or -1. */
+  private readonly targetOf: Int32Array;
+  /** For each host, the instances that have such a pod on it. */
+  private readonly blocked: ShortLists;
+
+  constructor(context: Context, responders: Responders) {
+    this.context = context;
+    this.responders = responders;
+    const { model, engine } = context;
+    const isUsed = model.clusters.some(({ migration }) => migration.awaitsTargetPod);
+    const [hosts, instances] = isUsed ? [model.hosts, model.instances] : [[], []];
+    this.timer = engine.timers.block(hosts.length, (host) => this.removePods(host));
+    this.streams = Int32Array.from(hosts, ({ name }) => engine.stream(`${name}|pod removal`));
+    this.targetOf = engine.arrays.int32(instances.length).fill(NONE);
+    this.blocked = new ShortLists(engine.arrays, hosts.length, instances.length);
+  }
+
+  blocks(instance: number): boolean {
+    return this.targetOf.length > 0 && this.targetOf[instance] !== NONE;
+  }
+
+  /** Handles a migration to `target` that had begun, and has failed. */
+  migrationFailed(instance: number, target: number): void {
+    const { model, state } = this.context;
+    if (!model.clusters[model.hosts[target].cluster].migration.awaitsTargetPod) return;
+    if (state.isConnected(target) || this.blocks(instance)) return;
+    this.targetOf[instance] = target;
+    this.blocked.add(target, instance);
+  }
+
+  /** A VM that restarts is a new instance, whose migrations no old pod can block. */
+  instanceLost(instance: number): void {
+    if (!this.blocks(instance)) return;
+    this.blocked.remove(this.targetOf[instance], instance);
+    this.targetOf[instance] = NONE;
+  }
+
+  hostReturned(host: number): void {
+    if (this.hasPods(host) && this.context.state.isConnected(host)) this.removePods(host);
+  }
+
+  /** Handles the end of the detection of `host`, after which its cluster's recovery method applies. */
+  hostGivenUp(host: number): void {
+    if (!this.hasPods(host)) return;
+    const { model } = this.context;
+    const { by } = model.clusters[model.hosts[host].cluster].recovery;
+    if (by === "automatic") this.removePods(host);
+    else if (by === "operator") this.hostLeftToResponders(host);
+  }
+
+  hostLeftToResponders(host: number): void {
+    if (!this.hasPods(host)) return;
+    const { model, engine } = this.context;
+    const { cluster } = model.hosts[host];
+    const { podRemoval } = model.clusters[cluster].recovery;
+    const removal = podRemoval ? sample(podRemoval, engine.streams, this.streams[host]) : 0;
+    const arrival = this.responders.taskFrom(cluster, engine.queue.incident, engine.queue.now);
+    engine.queue.schedule(this.timer + host, arrival + removal);
+  }
+
+  private hasPods(host: number): boolean {
+    return this.targetOf.length > 0 && this.blocked.count(host) > 0;
+  }
+
+  private removePods(host: number): void {
+    this.context.engine.queue.cancel(this.timer + host);
+    for (const instance of this.blocked.toArray(host)) {
+      this.instanceLost(instance);
+      this.context.events.targetPodRemoved(instance);
+    }
+  }
+}

@@ -1,0 +1,47 @@
+/**
+ * KubeVirt's migrations whose target pod fits on no node. Each counts against the limits of its source and
+ * its cluster until it times out, so other VMs wait (watch/migration/migration.go, `findRunningMigrations`).
+ */
+import { NONE } from "../../../kernel/none.ts";
+import type { Context, Mechanism } from "../context.ts";
+import type { Migrations } from "./migration.ts";
+
+export class UnschedulableMigrations implements Mechanism {
+  readonly hasUnfinishedWork = false;
+  private readonly context: Context;
+  private readonly migrations: Pick<Migrations, "takeSlot" | "freeSlot">;
+  private readonly timer: number;
+  /** For each instance, the host at which it holds a migration slot, or -1. */
+  private readonly sourceOf: Int32Array;
+
+  constructor(context: Context, migrations: Pick<Migrations, "takeSlot" | "freeSlot">) {
+    this.context = context;
+    this.migrations = migrations;
+    const { model, engine } = context;
+    const count = model.clusters.some(({ migration }) => migration.pendingTimeout)
+      ? model.instances.length
+      : 0;
+    this.timer = engine.timers.block(count, (instance) => this.end(instance));
+    this.sourceOf = engine.arrays.int32(count).fill(NONE);
+  }
+
+  /** Lets `instance`, which no host can take, hold a migration slot if its platform does that and has one. */
+  begin(instance: number): void {
+    const { model, state, engine, events } = this.context;
+    const { pendingTimeout } = model.clusters[state.clusterOf(instance)].migration;
+    const source = state.hostOf[instance];
+    if (!pendingTimeout || this.sourceOf[instance] !== NONE || !this.migrations.takeSlot(source)) return;
+    this.sourceOf[instance] = source;
+    engine.queue.schedule(this.timer + instance, engine.queue.now + pendingTimeout);
+    events.noted("migration unschedulable", instance);
+  }
+
+  /** Frees the slot of `instance`, if it holds one. */
+  end(instance: number): void {
+    const source = this.sourceOf.length === 0 ? NONE : this.sourceOf[instance];
+    if (source === NONE) return;
+    this.sourceOf[instance] = NONE;
+    this.context.engine.queue.cancel(this.timer + instance);
+    this.migrations.freeSlot(source);
+  }
+}

@@ -1,0 +1,92 @@
+/**
+ * Preemption among VMs, as kube-scheduler applies it to their pods (pkg/scheduler/framework/preemption). On
+ * each host that lacks only room, the VMs of a lower priority are assumed gone, and as many as possible are
+ * then spared, the highest first. The host whose victims have the lowest priority wins, and then that with
+ * the fewest. kubernetes/preemption.ts does the same for pods, which also have budgets.
+ */
+import { isShortage } from "../../../model/placement-refusals.ts";
+import { fitsInto } from "../../state/capacity-index.ts";
+import { STARTING } from "../../state/phases.ts";
+import type { Context } from "../context.ts";
+import type { PlacementOptions } from "./options.ts";
+import type { Placement } from "./placement.ts";
+
+/** A host, and the VMs that must leave it to make room, in descending order of priority. */
+export interface VmPreemption {
+  readonly host: number;
+  readonly victims: readonly number[];
+}
+
+export class Preemptions {
+  private readonly context: Context;
+  private readonly placement: Placement;
+  /** For each cluster, the `priority` of its least important VM, or -1 if its platform does not preempt. */
+  private readonly lowest: readonly number[];
+
+  constructor(context: Context, placement: Placement) {
+    this.context = context;
+    this.placement = placement;
+    const { model, state } = context;
+    this.lowest = model.clusters.map(({ placement: { preempts }, instances }) =>
+      preempts ? instances.reduce((lowest, vm) => Math.max(lowest, state.groupOf(vm).priority), -1) : -1,
+    );
+  }
+
+  /** Returns the best way to make room for `instance`, which no host can take now, if there is one. */
+  find(instance: number, options: PlacementOptions): VmPreemption | undefined {
+    const { model, state } = this.context;
+    const { cluster, priority, numaBound } = state.groupOf(instance);
+    if (priority >= this.lowest[cluster] || numaBound || state.isInAffinityGroup(instance)) return undefined;
+    let best: VmPreemption | undefined;
+    for (const host of model.clusters[cluster].hosts) {
+      const reason = this.placement.refusal(instance, host, options)?.reason;
+      if (reason === undefined || !(isShortage(reason) || reason === "instance limit")) continue;
+      const found = { host, victims: this.victimsOn(host, instance) };
+      if (found.victims.length > 0 && (best === undefined || this.isCheaper(found, best))) best = found;
+    }
+    return best;
+  }
+
+  /** Returns the VMs that must leave `host` for `instance`, or none if that would not make enough room. */
+  private victimsOn(host: number, instance: number): number[] {
+    const { model, state } = this.context;
+    const { priority, reservedCpu, reservedMemory } = state.groupOf(instance);
+    const free = {
+      cpu: model.hosts[host].cores - state.reservedCpu[host],
+      memory: model.hosts[host].memory - state.reservedMemory[host],
+      slots: 0,
+    };
+    const release = (vm: number, sign: 1 | -1): void => {
+      free.cpu += sign * state.groupOf(vm).reservedCpu;
+      free.memory += sign * state.groupOf(vm).reservedMemory;
+      free.slots += sign;
+    };
+    const fits = (): boolean =>
+      fitsInto(free.cpu, reservedCpu) &&
+      fitsInto(free.memory, reservedMemory) &&
+      !state.isFull(host, 1 - free.slots);
+    // A VM with a local disk keeps its claim on its host while it is off, so its loss would free nothing.
+    const lower = state
+      .instancesOn(host)
+      .filter((vm) => state.phase[vm] >= STARTING && state.groupOf(vm).restartsElsewhere)
+      .filter((vm) => state.groupOf(vm).priority > priority)
+      .sort((a, b) => state.groupOf(a).priority - state.groupOf(b).priority || a - b);
+    for (const vm of lower) release(vm, 1);
+    if (!fits()) return [];
+    return lower.filter((vm) => {
+      release(vm, -1);
+      if (fits()) return false;
+      release(vm, 1);
+      return true;
+    });
+  }
+
+  private isCheaper(one: VmPreemption, other: VmPreemption): boolean {
+    const { state } = this.context;
+    const lead =
+      state.groupOf(one.victims[0]).priority - state.groupOf(other.victims[0]).priority ||
+      other.victims.length - one.victims.length ||
+      state.ranks.compare(other.host, one.host);
+    return lead > 0;
+  }
+}

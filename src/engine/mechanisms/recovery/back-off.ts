@@ -1,0 +1,28 @@
+/** The times at which a platform retries a start that has failed for lack of storage. */
+import { sample } from "../../../kernel/distributions.ts";
+import type { Streams } from "../../../kernel/streams.ts";
+import type { RecoveryPolicy } from "../../../model/policies/recovery.ts";
+
+/** Returns whether the platform retries on a schedule. Otherwise a start waits for its storage. */
+export function hasRetrySchedule({ attempts, backOff = 0 }: RecoveryPolicy): boolean {
+  return attempts.length > 0 || backOff > 0;
+}
+
+/**
+ * Returns the time of the next start after `failures` failed ones, or Infinity if the platform gives up.
+ * `first` is the time of the first failure. All times are in seconds.
+ */
+export function drawRetryTime(
+  { attempts, retryEvery, handling, backOff = 0 }: RecoveryPolicy,
+  failures: number,
+  { now, first }: { readonly now: number; readonly first: number },
+  streams: Streams,
+  stream: number,
+): number {
+  if (backOff === 0 && failures <= attempts.length) return first + attempts[failures - 1];
+  const interval = sample(retryEvery, streams, stream);
+  if (backOff === 0) return now + interval;
+  const wait = backOff * failures * failures * (1 + streams.uniform(stream) / 2);
+  // The back-off begins only when the attempt has failed, which takes as long as a start.
+  return now + sample(handling, streams, stream) + Math.min(wait, interval);
+}

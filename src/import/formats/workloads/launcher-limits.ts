@@ -1,0 +1,154 @@
+/**
+ * Finds the KubeVirt VMs whose drain a quota or a disruption budget blocks. A migration needs quota for a
+ * second pod (watch/migration/migration.go). Only the eviction of a VM that restarts reaches the budgets
+ * (pod-eviction-admitter.go).
+ */
+import { valueAt } from "../../../scenario/paths.ts";
+import { grouped } from "../../../text/format/grouped.ts";
+import type { InventoryCluster, Vm } from "../../inventory.ts";
+import { addFact, factOf } from "../../restrictions.ts";
+import { meetsAll, requirementsOf } from "../kubernetes-selectors.ts";
+import { drainOf } from "../kubevirt-checks.ts";
+import type { Manifests } from "./manifests.ts";
+import { keyOf, namespaceOf } from "./objects.ts";
+import { isLive, isReady } from "./pods.ts";
+import { isInScope, QUOTA, QUOTA_ROUNDING, type QuotaManifest, usageIn } from "./quota-usage.ts";
+import type { BudgetManifest, PodManifest } from "./schemas.ts";
+
+/** The exported pod of each VM that has one. */
+export type Launchers = ReadonlyMap<Vm, PodManifest>;
+
+/** Matches the resources of a quota that every launcher pod may use. */
+const OF_EVERY_POD = /^(count\/)?pods$|^((requests|limits)\.)?(cpu|memory)$/;
+
+export function checkLauncherLimits(
+  cluster: InventoryCluster,
+  manifests: Manifests,
+  launchers: Launchers,
+): void {
+  // Only the full export command lists CSINodes, so they show that the cluster has no object of a kind.
+  const isExported = (kind: string): boolean =>
+    manifests.rawOf(kind).size + manifests.rawOf("CSINode").size > 0;
+  if (isExported("ResourceQuota")) cluster.facts.missingInputs.delete("quotas");
+  if (isExported("PodDisruptionBudget")) cluster.facts.missingInputs.delete("budgets");
+  const migrating = cluster.vms.filter((vm) => drainOf(cluster, vm) === "migration");
+  const restarting = cluster.vms.filter((vm) => drainOf(cluster, vm) === "restart");
+  for (const quota of manifests.read("ResourceQuota", QUOTA))
+    for (const vm of migrating.filter(({ namespace }) => namespace === namespaceOf(quota.metadata)))
+      checkQuota(cluster, manifests, quota, vm, launchers.get(vm));
+  checkBudgets(cluster, manifests, restarting, launchers);
+}
+
+function checkQuota(
+  { platform }: InventoryCluster,
+  { pods }: Manifests,
+  quota: QuotaManifest,
+  vm: Vm,
+  launcher: PodManifest | undefined,
+): void {
+  const { metadata, spec, status } = quota;
+  const needs = `needs a second pod to migrate, which the quota ${metadata.name}`;
+  const pod = launcher?.spec;
+  if (pod === undefined) {
+    if (Object.keys(spec.hard).some((resource) => OF_EVERY_POD.test(resource)))
+      addFact(
+        vm,
+        "quotas",
+        "migration doubt",
+        `${needs} may refuse. Add the pods (kubectl get po -A) to settle that`,
+      );
+    return;
+  }
+  const counts = (each: PodManifest): boolean =>
+    each.spec !== undefined &&
+    namespaceOf(each.metadata) === vm.namespace &&
+    isInScope(quota, { spec: each.spec, raw: undefined });
+  if (!counts(launcher as PodManifest)) return;
+  const usedOf = (resource: string): number =>
+    status?.used[resource] ??
+    pods.reduce(
+      (sum, each) => sum + (each.spec && isLive(each) && counts(each) ? usageIn(each.spec, resource) : 0),
+      0,
+    );
+  const exceeded = Object.keys(spec.hard).find((resource) => {
+    const added = usageIn(pod, resource);
+    return added > 0 && usedOf(resource) + added > spec.hard[resource] * QUOTA_ROUNDING;
+  });
+  if (exceeded === undefined) return;
+  if (platform !== "harvester")
+    addFact(vm, "quotas", "blocks", `${needs} refuses for its limit on ${exceeded}`);
+  else
+    addFact(
+      vm,
+      "quotas",
+      "migration doubt",
+      `${needs} refuses, unless Harvester raises it for the migration`,
+    );
+}
+
+function checkBudgets(
+  cluster: InventoryCluster,
+  manifests: Manifests,
+  restarting: readonly Vm[],
+  launchers: Launchers,
+): void {
+  const selects = (budget: BudgetManifest, vm: Vm): boolean =>
+    selectsLabels(budget, vm.namespace, launchers.get(vm)?.metadata.labels ?? vm.podLabels ?? {});
+  for (const vm of restarting) {
+    const names = manifests.budgets
+      .filter((budget) => selects(budget, vm))
+      .map(({ metadata }) => metadata.name);
+    if (names.length > 1)
+      addFact(
+        vm,
+        "budgets",
+        "blocks",
+        `has several budgets (${names.join(", ")}), so Kubernetes refuses to evict it`,
+      );
+  }
+  for (const budget of manifests.budgets) {
+    const selected = restarting.filter((vm) => selects(budget, vm));
+    if (selected.length === 0) continue;
+    const withoutPod = cluster.vms.filter((vm) => !launchers.has(vm) && selects(budget, vm));
+    const allowed = disruptionsAllowedBy(budget, manifests, withoutPod.length);
+    const refused = `must restart, and the budget ${budget.metadata.name}`;
+    for (const [, together] of grouped(selected, ({ host }) => host)) {
+      // A VM that stays off uses up one disruption for good.
+      const stayingOff = together.filter((vm) => factOf(vm, "stops")).length;
+      for (const vm of together) {
+        if (allowed === 0) addFact(vm, "budgets", "blocks", `${refused} allows no disruption`);
+        else if (stayingOff >= allowed && together.length > allowed)
+          addFact(vm, "budgets", "migration doubt", `${refused} refuses that once another VM has stayed off`);
+      }
+    }
+  }
+}
+
+function selectsLabels(
+  { metadata, spec }: BudgetManifest,
+  namespace: string | undefined,
+  labels: Readonly<Record<string, string>>,
+): boolean {
+  return (
+    spec.selector !== undefined &&
+    namespaceOf(metadata) === namespace &&
+    meetsAll(requirementsOf(spec.selector), labels)
+  );
+}
+
+/**
+ * Returns how many more pods `budget` lets go. `unlisted` counts its running VMs whose pods are not exported.
+ */
+function disruptionsAllowedBy(budget: BudgetManifest, { pods, rawOf }: Manifests, unlisted: number): number {
+  const stated = valueAt(rawOf("PodDisruptionBudget").get(keyOf(budget.metadata)), [
+    "status",
+    "disruptionsAllowed",
+  ]);
+  if (typeof stated === "number") return stated;
+  const ready = pods.filter(
+    (pod) => isReady(pod) && selectsLabels(budget, namespaceOf(pod.metadata), pod.metadata.labels),
+  );
+  // Any other limit needs a number of replicas, which the owner of a launcher pod lacks.
+  const required = Number(budget.spec.minAvailable);
+  return Number.isNaN(required) ? 0 : Math.max(0, ready.length + unlisted - required);
+}

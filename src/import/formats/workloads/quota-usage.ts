@@ -1,0 +1,70 @@
+/** Parses ResourceQuotas, and finds what a pod uses of one (pkg/quota/v1/evaluator/core/pods.go). */
+import { z } from "zod";
+import { valueAt } from "../../../scenario/paths.ts";
+import { AMOUNT, optionalList } from "../kubernetes.ts";
+import { meetsAll } from "../kubernetes-selectors.ts";
+import { podLimit, podRequest } from "./requests.ts";
+import { METADATA, maybe, type PodTemplateSpec } from "./schemas.ts";
+
+/** The schema of quantities by resource name. */
+export const RESOURCE_AMOUNTS = maybe(z.record(z.string(), AMOUNT)).transform((amounts) => amounts ?? {});
+
+const SCOPE = z.object({
+  scopeName: z.string(),
+  operator: z.enum(["In", "NotIn", "Exists", "DoesNotExist"]),
+  values: optionalList(z.string()),
+});
+export const QUOTA = z.object({
+  metadata: METADATA,
+  spec: z.object({
+    hard: RESOURCE_AMOUNTS,
+    scopes: optionalList(z.string()),
+    scopeSelector: maybe(z.object({ matchExpressions: optionalList(SCOPE) })),
+  }),
+  status: maybe(z.object({ used: RESOURCE_AMOUNTS })),
+});
+export type QuotaManifest = z.infer<typeof QUOTA>;
+
+/**
+ * The factor by which usage may exceed a quota, to allow for rounding errors in sums of decimal fractions.
+ */
+export const QUOTA_ROUNDING = 1 + 1e-9;
+
+/** Returns what a pod uses of a `resource` of a quota, such as `limits.memory`. */
+export function usageIn(pod: PodTemplateSpec, resource: string): number {
+  if (resource === "pods" || resource === "count/pods") return 1;
+  const name = resource.replace(/^(requests|limits)\./, "");
+  return resource.startsWith("limits.") ? podLimit(pod, name) : podRequest(pod, name);
+}
+
+/** Returns whether `quota` counts a pod. `raw` is the unparsed pod or template. */
+export function isInScope(
+  { spec }: QuotaManifest,
+  { spec: pod, raw }: { readonly spec: PodTemplateSpec; readonly raw: unknown },
+): boolean {
+  const isBestEffort = ["cpu", "memory"].every((name) => podRequest(pod, name) === 0);
+  const hasDeadline = valueAt(raw, ["spec", "activeDeadlineSeconds"]) !== undefined;
+  const crossesNamespaces = [pod.affinity?.podAffinity, pod.affinity?.podAntiAffinity]
+    .flatMap((affinity) => [
+      ...(affinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
+      ...(affinity?.preferredDuringSchedulingIgnoredDuringExecution.map(
+        ({ podAffinityTerm }) => podAffinityTerm,
+      ) ?? []),
+    ])
+    .some(({ namespaces, namespaceSelector }) => namespaces.length > 0 || namespaceSelector !== undefined);
+  // The scopes of a pod act like labels, which the scopes of the quota select.
+  const scopes = {
+    [isBestEffort ? "BestEffort" : "NotBestEffort"]: "",
+    [hasDeadline ? "Terminating" : "NotTerminating"]: "",
+    ...(crossesNamespaces && { CrossNamespacePodAffinity: "" }),
+    ...(pod.priorityClassName && { PriorityClass: pod.priorityClassName }),
+  };
+  const requirements = [
+    ...spec.scopes.map((key) => ({ key, operator: "Exists" as const, values: [] })),
+    ...(spec.scopeSelector?.matchExpressions ?? []).map(({ scopeName: key, ...others }) => ({
+      key,
+      ...others,
+    })),
+  ];
+  return meetsAll(requirements, scopes);
+}

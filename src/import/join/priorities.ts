@@ -1,0 +1,36 @@
+/** Maps the priority classes of KubeVirt VMs onto the five priorities of a scenario, in the same order. */
+import { PRIORITIES } from "../../scenario/schema/instances.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import type { Inventory, InventoryCluster, Vm } from "../inventory.ts";
+import { addNote } from "../notes/add.ts";
+
+const MEDIUM = PRIORITIES.indexOf("medium");
+/** The value of a class that is not exported. Most classes are above the default of 0. */
+const ASSUMED_VALUE = 1;
+
+export function rankPriorities({ vms }: InventoryCluster, inventory: Inventory): void {
+  if (!vms.some(({ priorityClass }) => priorityClass)) return;
+  const classValueOf = ({ priorityClass }: Vm): number =>
+    priorityClass ? (priorityClass.value ?? ASSUMED_VALUE) : 0;
+  const values = [...new Set(vms.map(classValueOf))].sort((a, b) => b - a);
+  // The default priority is medium, unless the other values need its place.
+  const above = values.filter((value) => value > 0).length;
+  const first = Math.max(0, Math.min(MEDIUM - above, PRIORITIES.length - values.length));
+  const rankOf = (vm: Vm): number =>
+    Math.min(first + values.indexOf(classValueOf(vm)), PRIORITIES.length - 1);
+  const approximated: Vm[] = [];
+  for (const [rank, same] of grouped(vms, rankOf)) {
+    const isMerged = new Set(same.map(classValueOf)).size > 1;
+    for (const vm of same) {
+      if (rank !== MEDIUM) vm.settings.priority = PRIORITIES[rank];
+      const { name, value, preempts } = vm.priorityClass ?? {};
+      if (isMerged || preempts === false || (name !== undefined && value === undefined))
+        approximated.push(vm);
+    }
+  }
+  addNote(
+    inventory,
+    "priority-class",
+    approximated.map(({ namespace, name }) => ({ name: `${namespace}/${name}` })),
+  );
+}
