@@ -334,6 +334,7 @@ export const VM_SETTINGS = [
   "eviction",
   "migration",
   "runStrategy",
+  "preemptionPolicy",
 ] as const;
 
 /** The reasons why a VM is excluded, phrased to follow a count as in "1 template", with their plurals. */

@@ -70,6 +70,10 @@ export interface InstanceGroup {
   readonly recovery?: GroupRecovery;
   /** True if responders must start the instance after an eviction or a shutdown of its host. */
   readonly staysOffAfterShutdown?: true;
+  /**
+   * True if the VM does not take the room of VMs with a lower priority, even on a platform that allows it.
+   */
+  readonly neverPreempts?: true;
   /** The time from power-on until the instance is serving, in seconds. */
   readonly start: Distribution;
   /**

@@ -109,7 +109,8 @@ export function select(
   const inPeriod = isDefault ? overview.delays.filter((delay) => delay.from <= to && delay.to >= from) : [];
   const delays = inPeriod.slice(0, limits.incidents);
   const omittedDelays = inPeriod.length - delays.length;
-  const filter = eventFilter(model, { incidents, delays, parts, from, to });
+  const shown = outages.filter(({ incident }) => incidents?.has(incident ?? NONE));
+  const filter = eventFilter(model, { incidents, delays, outages: shown, parts, from, to });
   const lastDelay = delays.reduce((last, delay) => Math.max(last, delay.to), 0);
   const until =
     incidents === undefined ? to : Math.min(to, Math.max(lastDelay, lastEventTime(incidents, overview)));

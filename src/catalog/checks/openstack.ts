@@ -50,7 +50,7 @@ export const OPENSTACK_CHECKS = {
     capacity: {
       topic: "capacity",
       requires:
-        "The target has room within its allocation ratios, counting the servers that are stopped, paused or suspended there, and has at least the memory of the server.",
+        "The target has room within its allocation ratios, counting the servers that are stopped, paused or suspended there, and has at least the memory of the server. If its inventory lists DISK_GB, it has room for the disks of the flavor.",
       input: "hypervisor list --long, resource provider inventory list",
       source: "compute/vm_states.py, allow_resource_removal",
       simulation: "obeyed",
@@ -75,7 +75,7 @@ export const OPENSTACK_CHECKS = {
     "CPU models",
     "hypervisor versions",
     "cells",
-    "free disk space",
+    "free disk space beyond Placement's DISK_GB",
     "image properties",
     "SR-IOV ports",
   ],

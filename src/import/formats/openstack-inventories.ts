@@ -22,10 +22,13 @@ const ROW = z.object({
 });
 type Row = z.infer<typeof ROW>;
 
-/** The inventory of one compute node. Memory is in MiB. */
+const RESOURCE_CLASSES = ["VCPU", "MEMORY_MB", "DISK_GB"];
+
+/** The inventory of one compute node. Memory is in MiB, and disk space in GiB. */
 export interface NodeInventory {
   readonly cpu: Row;
   readonly memory: Row;
+  readonly disk?: Row;
 }
 
 interface ListedInventory extends NodeInventory {
@@ -88,11 +91,12 @@ function limitsOf({ allocation_ratio, reserved }: Row): string {
 /** Returns the inventories in a file, each of which has one row for vCPUs and one for memory. */
 function inventoriesIn(listing: Listing, unused: RecognizedFiles["unused"]): ListedInventory[] {
   const rows = new Map(grouped(itemsOf([listing], isInventoryRow, ROW), (row) => row.resource_class));
-  const [cpus, memories] = ["VCPU", "MEMORY_MB"].map((name) => rows.get(name) ?? []);
+  const [cpus, memories, disks] = RESOURCE_CLASSES.map((name) => rows.get(name) ?? []);
   const isComplete = cpus.length === memories.length;
   for (const name of rows.keys())
-    if (!isComplete || (name !== "VCPU" && name !== "MEMORY_MB")) unused("resource class", name);
-  return isComplete ? cpus.map((cpu, i) => ({ cpu, memory: memories[i], file: basename(listing.file) })) : [];
+    if (!isComplete || !RESOURCE_CLASSES.includes(name)) unused("inventory row", name);
+  const file = basename(listing.file);
+  return isComplete ? cpus.map((cpu, i) => ({ cpu, memory: memories[i], disk: disks[i], file })) : [];
 }
 
 /** Returns the hypervisor whose ID or name, with or without its domain, is the longest one within `file`. */

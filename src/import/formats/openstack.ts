@@ -38,6 +38,7 @@ import {
   recordHeldCapacity,
   STOPPED_STATES,
 } from "./openstack-checks.ts";
+import { limitByDiskSpace } from "./openstack-disks.ts";
 import { addInventories, isInventoryRow } from "./openstack-inventories.ts";
 import {
   AGGREGATES,
@@ -130,6 +131,7 @@ export const openstack: Format = {
     const inventories = addInventories(files, hypervisors, inventory);
     const defaultReserve = platformDefaultsOf("openstack").hosts.any.reserved?.memory ?? 0;
     recordHeldCapacity(hypervisors, inventories, servers, defaultReserve);
+    limitByDiskSpace(cluster, inventories);
     noteRatios(cloud);
     noteStoppedServers(cloud, servers);
     limitByHypervisorType(cluster, hypervisors);

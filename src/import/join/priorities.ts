@@ -24,8 +24,8 @@ export function rankPriorities({ vms }: InventoryCluster, inventory: Inventory):
     for (const vm of same) {
       if (rank !== MEDIUM) vm.settings.priority = PRIORITIES[rank];
       const { name, value, preempts } = vm.priorityClass ?? {};
-      if (isMerged || preempts === false || (name !== undefined && value === undefined))
-        approximated.push(vm);
+      if (preempts === false) vm.settings.preemptionPolicy = "Never";
+      if (isMerged || (name !== undefined && value === undefined)) approximated.push(vm);
     }
   }
   addNote(

@@ -111,7 +111,7 @@ export const KUBEVIRT_NOTES = {
     affects: ["estimate", "sizing"],
     isListedLate: true,
     text: (subject) =>
-      `Approximated the priority of ${subject}, whose class is not exported, never preempts, or is one of more than five.`,
+      `Approximated the priority of ${subject}, whose class is not exported, or is one of more than five.`,
     remedy: 'Add the output of "kubectl get priorityclass -o json".',
   },
   "custom-scheduler": {

@@ -141,8 +141,10 @@ function keyOf(
   const sizeKey = isBySize(kind) && [
     sizeClass,
     zones.has(vm.zone) && vm.zone,
-    // Without a run strategy, the key has no entry for it, which keeps the order of the groups.
-    VM_SETTINGS.flatMap((key) => (key === "runStrategy" ? (settings[key] ?? []) : [settings[key]])),
+    // KubeVirt's own settings have no entry unless they are set, which keeps the order of the groups.
+    VM_SETTINGS.flatMap((key) =>
+      key === "runStrategy" || key === "preemptionPolicy" ? (settings[key] ?? []) : [settings[key]],
+    ),
     ...(zones.has(vm.zone) && vm.isPinnedToZone === false ? ["unpinned"] : []),
   ];
   const rule = apart && [apart.name, cluster.rules.indexOf(apart)];

@@ -1,8 +1,8 @@
 /** The output of `quorate replay`: a table of outages, then the timeline of each selected incident. */
 
 import { EVENTS_MAX, type IncidentEvents, type ReplaySelection } from "../../analysis/replay/selection.ts";
-import type { TimelineEvent } from "../../engine/timeline/table.ts";
 import type { Model } from "../../model/model.ts";
+import { FAILED_EVACUATIONS } from "../../runner/replay/failed-evacuations.ts";
 import type { ReplayedIncident, ReplayedOutage, ReplayOverview } from "../../runner/replay/replay.ts";
 import { causeDisplayName } from "../../text/format/cause-name.ts";
 import { formatDayMinute, formatDayTime } from "../../text/format/day-time.ts";
@@ -149,14 +149,6 @@ function omissions({ omittedIncidents, omittedDelays, cutAt }: ReplaySelection):
   ].filter((note) => note !== false);
 }
 
-const WHY_LEFT: Partial<Record<TimelineEvent, string>> = {
-  "evacuation failed by storage": "the storage was down during the evacuation",
-  "evacuation failed by host return": "the host returned during its evacuation",
-  "evacuation failed by race": "members of an anti-affinity group were evacuated to one host",
-  "evacuation failed by reserved host": "the reserved host could not take every instance",
-  "withheld for reserve": "no reserved host was left",
-};
-
 /** Summarizes an incident above its timeline. `firstEvent` is the first listed event's time, in seconds. */
 function incidentSummary(
   model: Model,
@@ -215,8 +207,8 @@ function lastToRecover(
 
 /** Says why the platform has given up on the instances of an incident, if it has. */
 function failedEvacuations({ events = [] }: Partial<IncidentEvents> = {}): string {
-  const failures = events.filter(({ event }) => event in WHY_LEFT);
-  return [...new Set(failures.map(({ event }) => WHY_LEFT[event]))].join("; ");
+  const failures = events.filter(({ event }) => event in FAILED_EVACUATIONS);
+  return [...new Set(failures.map(({ event }) => FAILED_EVACUATIONS[event]))].join("; ");
 }
 
 /** Lists what an incident took down, such as `1 host, 4 instances, api (down for 8 min)`, if anything. */

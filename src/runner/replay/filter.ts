@@ -2,6 +2,7 @@
 
 import { type TimelineColumns, timelineDictionaries } from "../../engine/timeline/names.ts";
 import type { Model } from "../../model/model.ts";
+import { isFailedEvacuation } from "./failed-evacuations.ts";
 import { delayFilter, type MaintenanceDelay } from "./maintenance-delays.ts";
 import type { EventFilter } from "./replay.ts";
 
@@ -18,6 +19,8 @@ export interface EventCriteria {
   readonly incidents?: ReadonlySet<number>;
   /** Blocked drains and waits of rollouts whose events are kept in addition to those of `incidents`. */
   readonly delays?: readonly MaintenanceDelay[];
+  /** Outages during which the failed evacuations of any incident are kept, because they can prolong them. */
+  readonly outages?: readonly { readonly start: number; readonly duration: number }[];
   /** If specified, only events that mention one of these components are kept. */
   readonly parts?: readonly string[];
   /** The start of the time range, in seconds. Both `from` and `to` are inclusive. */
@@ -27,7 +30,7 @@ export interface EventCriteria {
 
 export function eventFilter(
   model: Model,
-  { incidents, delays = [], parts, from, to }: EventCriteria,
+  { incidents, delays = [], outages = [], parts, from, to }: EventCriteria,
 ): EventFilter {
   const dictionaries = timelineDictionaries(model);
   const named = new Set(parts);
@@ -37,11 +40,14 @@ export function eventFilter(
   const names = ({ part, at, target }: TimelineColumns, row: number) =>
     isPart[part[row]] === 1 || isPart[at[row]] === 1 || isHost[target[row]] === 1;
   const isOfDelay = delayFilter(delays);
+  const mayProlong = ({ event, time_s }: TimelineColumns, row: number): boolean =>
+    isFailedEvacuation(event[row]) &&
+    outages.some(({ start, duration }) => start <= time_s[row] && time_s[row] < start + duration);
   return (columns, row) => {
     const time = columns.time_s[row];
     if (time < from - HALF_A_TENTH || time > to + HALF_A_TENTH) return false;
-    if (incidents !== undefined && !incidents.has(columns.incident[row]) && !isOfDelay(columns, row))
-      return false;
+    const isOfIncident = incidents === undefined || incidents.has(columns.incident[row]);
+    if (!isOfIncident && !isOfDelay(columns, row) && !mayProlong(columns, row)) return false;
     return parts === undefined || names(columns, row);
   };
 }

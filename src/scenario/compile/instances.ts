@@ -160,6 +160,7 @@ function makeGroup(
     pool: spec.pool === undefined ? -1 : Object.keys(pools).indexOf(spec.pool),
     priority: PRIORITIES.indexOf(spec.priority),
     ...restartSettingsOf(cluster, spec),
+    ...(spec.preemptionPolicy === "Never" && { neverPreempts: true }),
     start,
     startFailures: Object.values(spec.failures).flatMap(({ atStart, repair }) =>
       atStart && repair

@@ -137,6 +137,10 @@ const settingsOn = (platform: Platform) =>
       "restart priority, from `highest` to `lowest`; on KubeVirt, a VM without room preempts lower ones",
       sourced("medium", "all instances have the same priority"),
     ),
+    preemptionPolicy: optional(
+      word("PreemptLowerPriority", "Never"),
+      "on KubeVirt, a VM with `preemptionPolicy: Never` waits for room, whatever its priority",
+    ),
     start: setting(time, "startup time from power-on until ready"),
     failures: setting(failuresOf("instance"), "failure modes of the guest OS or application"),
     disk: setting(

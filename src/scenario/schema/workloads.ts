@@ -296,6 +296,7 @@ export function workloadType(platform: Platform): Type<GroupSpec> {
         ...{ count, cpu, memory, in: workload.in, per, start, failures, storage, disk, workload },
         ...{ reserved: undefined, apart: undefined, spread: undefined, recovery: undefined, pool: undefined },
         runStrategy: undefined,
+        preemptionPolicy: undefined,
         together: undefined,
         ...{ diskTimeout: undefined, eviction: undefined, demand: undefined, activeMemory: undefined },
         ...{ migration: "none", workingSet: { isShare: true, value: 0 }, usedMemory: 1 },

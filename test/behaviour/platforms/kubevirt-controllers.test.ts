@@ -63,6 +63,11 @@ describe("a VM without room", () => {
       { gold: GOLD, a: [2, 40, "priority: highest"], b: [3, 50, "priority: highest"], c: [2, 8] },
       {},
     ],
+    [
+      "the policy Never",
+      { gold: [GOLD[0], GOLD[1], `${GOLD[2]}, preemptionPolicy: Never`], a: [2, 50], b: [3, 50] },
+      {},
+    ],
     ["OpenStack", { gold: GOLD, a: [2, 50], b: [3, 50] }, { platform: "openstack", recovery: "masakari" }],
   ])("preempts nothing with %s", (_, vms, keys) => {
     const hosts = hostsOf(drill(vms, FAILURE, keys).at(2 * HOUR), Object.keys(vms));

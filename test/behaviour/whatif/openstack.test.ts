@@ -237,6 +237,22 @@ test.each([
   expectAnswer(await ask(parts), verdict);
 });
 
+test.each([
+  [1, 20, "safe"],
+  [1, 19, "unsafe"],
+  [2, 40, "safe"],
+  [2, 39, "unknown"],
+])("a drain of %i servers of 20 GiB to a host with %i GiB of DISK_GB is %s", async (count, free, verdict) => {
+  const row = { resource_class: "DISK_GB", allocation_ratio: 2, reserved: 10, total: 110, used: 200 - free };
+  const parts = {
+    hosts: [{}, {}],
+    servers: Array.from({ length: count }, (_, i) => server(`vm${i}`, 1, { "Image ID": "debian" })),
+    flavors: [{ ...flavor("m", 4, 16), Disk: 20 }],
+    "cmp-2": [...inventory(1), row],
+  };
+  expectAnswer(await ask(parts), verdict, verdict === "safe" ? "" : "short of DISK_GB");
+});
+
 test("an import takes the ratios and the reserves from the inventories", async () => {
   const each = inventory(3, { memoryRatio: 1.2, reservedCpu: 2, reservedMib: 8192 });
   const { at } = await imported(cloud({ ...TWO_WIDE, "cmp-1": each, "cmp-2": each }));

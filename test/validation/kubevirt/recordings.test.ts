@@ -191,7 +191,9 @@ describe("a changed export", () => {
   });
 
   const lowered = editing(/^PriorityClass high/, (item) => Object.assign(item, { value: -1 }));
+  const polite = editing(/^PriorityClass high/, (item) => Object.assign(item, { preemptionPolicy: "Never" }));
   test.each([
+    ["a class that never preempts", polite, "dead-preemption/gold has nowhere to run"],
     ["a lower class", lowered, "dead-preemption/gold has nowhere to run"],
     ["only the pods", without("PriorityClass"), "is preempted by dead-preemption/gold"],
     [

@@ -35,8 +35,9 @@ export class Preemptions {
   /** Returns the best way to make room for `instance`, which no host can take now, if there is one. */
   find(instance: number, options: PlacementOptions): VmPreemption | undefined {
     const { model, state } = this.context;
-    const { cluster, priority, numaBound } = state.groupOf(instance);
-    if (priority >= this.lowest[cluster] || numaBound || state.isInAffinityGroup(instance)) return undefined;
+    const { cluster, priority, neverPreempts, numaBound } = state.groupOf(instance);
+    if (priority >= this.lowest[cluster] || neverPreempts) return undefined;
+    if (numaBound || state.isInAffinityGroup(instance)) return undefined;
     let best: VmPreemption | undefined;
     for (const host of model.clusters[cluster].hosts) {
       const reason = this.placement.refusal(instance, host, options)?.reason;

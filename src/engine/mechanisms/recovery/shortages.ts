@@ -85,7 +85,7 @@ export class RestartShortages {
           minimumHost,
           localDisk,
           recovery?.by,
-          model.clusters[cluster].placement.preempts && priority,
+          model.clusters[cluster].placement.preempts && !model.groups[group].neverPreempts && priority,
         ]),
     );
     this.kindOf = denseIds(

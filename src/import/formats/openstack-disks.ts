@@ -1,0 +1,39 @@
+/** Keeps servers off the hosts on which Placement would refuse their disks, even on shared storage. */
+import { stateRefusal } from "../../catalog/checks/refusal.ts";
+import { sumBy } from "../../statistics/sum.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { GIB, type InventoryCluster, type InventoryHost } from "../inventory.ts";
+import { limitHosts } from "../restrictions.ts";
+import type { NodeInventory } from "./openstack-inventories.ts";
+
+/** A host with room for a server's disks, but not for those of all servers beside it, is undecided. */
+export function limitByDiskSpace(
+  cluster: InventoryCluster,
+  inventories: ReadonlyMap<InventoryHost, NodeInventory>,
+): void {
+  if (![...inventories.values()].some(({ disk }) => disk)) return;
+  for (const [source, servers] of grouped(cluster.vms, ({ host }) => host)) {
+    const total = sumBy(servers, ({ disk }) => disk);
+    for (const vm of servers) {
+      const { disk } = vm;
+      if (!disk) continue;
+      limitHosts(cluster, vm, {
+        check: "capacity",
+        refusal: stateRefusal("short of DISK_GB in Placement"),
+        key: `${source?.name} ${disk}`,
+        accepts: (host) => {
+          const free = host === source ? Infinity : freeDiskOf(inventories.get(host));
+          return free < disk ? false : free >= total || undefined;
+        },
+        unless: "the disks of the servers that move spread over several hosts",
+      });
+    }
+  }
+}
+
+/** Returns the bytes that Placement can still allocate, or Infinity if no inventory limits them. */
+function freeDiskOf({ disk }: Partial<NodeInventory> = {}): number {
+  if (disk === undefined) return Infinity;
+  const { total, reserved, allocation_ratio, used = 0 } = disk;
+  return ((total - reserved) * allocation_ratio - used) * GIB;
+}
