@@ -74,6 +74,10 @@ const RECOVERY: Choices = {
         `Pacemaker does not fence without quorum, so the check in ${HANDLE_HOST} fails`,
       ),
       preparation: sourced("180s", `${ENGINE} wait_period_after_service_update, applied in ${HOST_FAILURE}`),
+      attempts: sourced(
+        ["240s"],
+        `${ENGINE} process_unfinished_notifications_interval: retried once within 120 s, and the flow sleeps 180 s again; this applies only without failsWithoutStorage`,
+      ),
       failsWithoutStorage: sourced(
         true,
         `${HOST_FAILURE}: the only retry finds the server in ERROR, so it stops the server after moving it`,
