@@ -1,7 +1,7 @@
 /**
- * Checks how many instances fit on a KubeVirt node. A VM's pod requests 260 MiB, 8 MiB per vCPU and 1/512 of
- * the guest's memory in addition to that memory (kubevirt, pkg/hypervisor/kvm/hypervisorbackend.go), and the
- * kubelet limits the number of pods.
+ * Checks how many instances fit on a KubeVirt node. Beyond its memory, a VM's pod requests 260 MiB, 8 MiB per
+ * vCPU, 1/512 of any memory request (kubevirt, pkg/hypervisor/kvm/hypervisorbackend.go), and 35 MB for its
+ * console log. The kubelet limits the number of pods.
  */
 import { expect, it } from "vitest";
 import type { Fragment } from "../timelines/scenario-builders.ts";
@@ -26,12 +26,12 @@ function survivors(cluster: Fragment, count: number, memory: string): number {
 }
 
 it.each([
-  // 102,400 MiB / (2,048 + 260 + 32 + 4 MiB) = 43.7
+  // 102,400 MiB / (2,048 + 260 + 32 + 33.4 MiB) = 43.1
   ["KubeVirt adds its overhead to each VM", {}, 43],
-  // 102,400 MiB / (2,048 + 1.5 x 296 MiB) = 41.1
-  ["Harvester multiplies the overhead by 1.5", { platform: "harvester" }, 41],
-  // 102,400 MiB / (2,048 / 1.2 + 296 MiB) = 51.1
-  ["overcommit does not reduce the overhead", { overcommit: { memory: 1.2 } }, 51],
+  // 102,400 MiB / (2,048 + 1.5 x 296 + 33.4 MiB) = 40.5
+  ["Harvester multiplies the overhead by 1.5", { platform: "harvester" }, 40],
+  // 102,400 MiB / (2,048 / 1.2 + 325.4 MiB) = 50.4
+  ["overcommit does not reduce the overhead", { overcommit: { memory: 1.2 } }, 50],
   ["pods have no overhead", { recovery: "reschedule" }, 50],
 ])("%s", (_, cluster, expected) => {
   expect(survivors(cluster, 56, "2GiB")).toBe(expected);

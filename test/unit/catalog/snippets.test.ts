@@ -34,15 +34,17 @@ function helpSnippets(register: (program: Command) => void): string[] {
   return [...help.matchAll(/^ {2}(\w+: .*)$/gm)].map(([, snippet]) => snippet);
 }
 
-/** Returns a small scenario for each place where the snippet could belong. */
+/** Returns a small scenario for each platform and place where the snippet could belong. */
 function scenariosWith(snippet: string): string[] {
   const keys = parse(snippet);
   const [choice = keys.rebalancing] = Object.keys(keys.recovery ?? keys.storage ?? {});
-  const { name } =
-    PLATFORMS.find(
-      ({ recovery, storage, rebalancing }) => choice in { ...recovery, ...storage, ...rebalancing },
-    ) ?? PLATFORMS[0];
-  return ["cluster", "host", "instance", "service", "top"].map((place) => {
+  const offering = PLATFORMS.filter(
+    ({ recovery, storage, rebalancing }) => choice in { ...recovery, ...storage, ...rebalancing },
+  );
+  const settings = (offering.length > 0 ? offering : [PLATFORMS[0]]).flatMap(({ name }) =>
+    ["cluster", "host", "instance", "service", "top"].map((place) => ({ name, place })),
+  );
+  return settings.map(({ name, place }) => {
     const at = (here: string): object => (here === place ? keys : {});
     return stringify({
       people: { engineers: {} },

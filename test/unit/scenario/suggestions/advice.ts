@@ -137,6 +137,7 @@ export const ERRORS: readonly Advice[] = [
   ],
   ["WEB.spread: rak"],
   ["WEB.apart: {host: required}", "WEB.«apart: host», WEB.«spread: room»"],
+  ["WEB.together: erp, WEB.apart: host", "WEB.together: null"],
   ["WEB.per: rack", "WEB: {«count: 2, apart: rack»}"],
   ["WEB.per: tenat"],
   ["WEB.pool: glod"],
