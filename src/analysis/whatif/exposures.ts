@@ -7,7 +7,7 @@ import { majority } from "../../model/structure/terms.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import { finding, type WhatIfFinding } from "./answer.ts";
-import type { ProbeState } from "./probe-state.ts";
+import { isUp, type ProbeState } from "./probe-state.ts";
 import type { LiveSite } from "./site.ts";
 
 const NAMES_MAX = 3;
@@ -109,13 +109,6 @@ function hasMoved({ simulation, recorder }: ProbeState, { kind, index }: Part): 
   const host = kind === "host" ? index : state.hostOf[index];
   const vm = model.hosts[host]?.nestedIn;
   return vm !== undefined && recorder.displaced.has(vm);
-}
-
-function isUp({ site, simulation }: ProbeState, { kind, index }: Part): boolean {
-  const { state } = simulation.context;
-  // Any other domain stands for a witness outside the cluster, which is taken to be up.
-  if (kind === "domain") return !site.brokenStaticPods.some(({ domain }) => domain === index);
-  return kind === "host" ? state.isServing(index) : state.available[index] === 1;
 }
 
 /** Names the machine that `member` runs on. For a pod on a virtual node, that is the hypervisor. */

@@ -2,6 +2,7 @@
 
 import type { Simulation } from "../../engine/simulation.ts";
 import { STORAGE_PAUSE_MAX } from "../../model/injection/brief-outages.ts";
+import type { Part } from "../../model/services.ts";
 import type { QuestionRecorder } from "./recorder.ts";
 import type { LiveSite } from "./site.ts";
 
@@ -35,4 +36,12 @@ export function hasOnlyPaused({ simulation, recorder }: ProbeState, vm: number):
     !recorder.downSince.has(part) &&
     (recorder.longestOutage.get(part) ?? 0) <= STORAGE_PAUSE_MAX.vm
   );
+}
+
+/** Returns whether a host, an instance or a domain is up now. */
+export function isUp({ site, simulation }: ProbeState, { kind, index }: Part): boolean {
+  const { state } = simulation.context;
+  // Any other domain stands for a witness outside the cluster, which is taken to be up.
+  if (kind === "domain") return !site.brokenStaticPods.some(({ domain }) => domain === index);
+  return kind === "host" ? state.isServing(index) : state.available[index] === 1;
 }

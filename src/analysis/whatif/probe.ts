@@ -6,6 +6,7 @@ import { grouped } from "../../text/format/grouped.ts";
 import { HOUR } from "../../text/units.ts";
 import type { WhatIfFinding, WhatIfWorkload } from "./answer.ts";
 import { mayBlock } from "./blocking.ts";
+import { contradictionGaps } from "./contradictions.ts";
 import { varyOrder } from "./evacuation.ts";
 import { exposureFindings } from "./exposures.ts";
 import { haChoiceGaps } from "./ha-choices.ts";
@@ -87,6 +88,7 @@ export class SiteProbe {
   readonly #operator: SiteOperator;
   #recorder!: QuestionRecorder;
   #replication = 0;
+  #contradictions: readonly SiteGap[] | undefined;
 
   /** With `isForced`, drains delete the pods that have no controller. */
   constructor(site: LiveSite, questions: readonly WhatIfQuestion[], isForced = false) {
@@ -114,6 +116,7 @@ export class SiteProbe {
    */
   begin(seed: string, replication: number): void {
     this.#replication = replication;
+    this.#contradictions = undefined;
     const simulation = this.#simulation;
     const pods = simulation.mechanisms.kubernetes?.pods;
     // Discard what the simulation has recorded for the previous seed.
@@ -148,19 +151,21 @@ export class SiteProbe {
   }
 
   /**
-   * Restores the state that `begin` set up, and returns the gaps caused by the Pending pods in that state.
+   * Restores the state that `begin` set up, and returns the gaps that arise where that state disagrees with
+   * the exports.
    */
   #restoreLiveState({ reboots = [] }: WhatIfQuestion): SiteGap[] {
     // Trying no failures has no effect other than restoring the state.
     this.#simulation.tryFailure([], 0);
     const { gaps, unfitting } = pendingPodGaps(this.#state);
+    this.#contradictions ??= contradictionGaps(this.#state);
     // A Pending pod that fits nowhere now competes for the room on a node that returns.
     if (reboots.length > 0)
       this.#simulation.intervene(({ kubernetes }) => {
         for (const pod of unfitting) kubernetes?.scheduler.add(pod);
       });
     this.#recorder.clear();
-    return gaps;
+    return [...gaps, ...this.#contradictions];
   }
 
   /**

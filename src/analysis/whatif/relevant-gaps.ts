@@ -53,9 +53,14 @@ export function relevantGaps(
   const disturbed = disturbedInstances(probe);
   const drained = new Set(drains.flatMap(({ hosts }) => hosts));
   const named = new Set([...drains, ...failures].map(({ domain }) => domain));
+  // The recorder misses the failure of a host that was down already.
+  const failed = new Set(failures.flatMap(({ hosts }) => hosts));
+  const isLost = (host: number): boolean => failed.has(host) || recorder.downSince.has(host);
   return gaps.filter(({ hosts, instances, domains, needsAll, step }) => {
     if (hosts === undefined && instances === undefined && domains === undefined) return true;
-    if (hosts?.some((host) => drained.has(host) || (step !== "drain" && recorder.downSince.has(host))))
+    if (
+      hosts?.some((host) => (step !== "failure" && drained.has(host)) || (step !== "drain" && isLost(host)))
+    )
       return true;
     if (domains?.some((domain) => named.has(domain))) return true;
     if (instances === undefined) return false;

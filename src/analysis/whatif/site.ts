@@ -192,6 +192,8 @@ export interface GapComponents {
 export interface SiteGap extends GapComponents {
   /** A complete sentence, which the answer lists under `unknowns`. */
   readonly text: string;
+  /** True if `text` says what would settle the gap. */
+  readonly hasRemedy?: boolean;
   /** If true, the gap matters only if all of `instances` are disturbed. */
   readonly needsAll?: boolean;
   /** Set if the gap matters only when one of its components is drained, or only when it is lost. */

@@ -14,6 +14,7 @@ import { addHypervisors } from "./hypervisors.ts";
 import { addKubernetes } from "./kubernetes/cluster.ts";
 import { addLocations } from "./locations.ts";
 import { addDatastores } from "./storage.ts";
+import { dropBrokenCalls } from "./working-services.ts";
 
 /**
  * The assumption about the order in which a drain migrates VMs. No export gives that order, although one VM
@@ -43,6 +44,7 @@ export async function readLiveSite(files: readonly string[]): Promise<LiveSite> 
       joinNodesToHypervisors(draft, sameMachines, draft.clusterNamed(cluster.name));
   }
   for (const api of apis) draft.addService(api, api);
+  dropBrokenCalls(draft);
   addLocations(draft, layout, inventory);
   addDatastores(draft, hypervisors);
   for (const note of notes) for (const gap of gapsOf(draft, note)) draft.gaps.push(gap);

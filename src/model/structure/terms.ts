@@ -34,6 +34,23 @@ export function partsUnder(model: Structure, root: Part): Part[] {
   return [...found.values()];
 }
 
+/** Returns a test of whether a component is up, given `isLeafUp` for hosts, instances and domains. */
+export function availabilityTest(
+  model: Structure,
+  isLeafUp: (part: Part) => boolean,
+): (part: Part) => boolean {
+  const known = new Map<string, boolean>();
+  const isUp = (part: Part): boolean => {
+    if (part.kind !== "service" && part.kind !== "quorum") return isLeafUp(part);
+    const key = `${part.kind} ${part.index}`;
+    const answer =
+      known.get(key) ?? termsOf(model, part).every(({ need, parts }) => parts.filter(isUp).length >= need);
+    known.set(key, answer);
+    return answer;
+  };
+  return isUp;
+}
+
 /** Returns the requirements of a host or domain whose loss stops running instances. */
 export function vitalTerms(requirements: readonly Requirement[]): Term[] {
   return requirements

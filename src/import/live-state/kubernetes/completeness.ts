@@ -1,13 +1,56 @@
-/** Recognizes an export that covers only one namespace, because `-A` was left out. */
+/** Recognizes an export that lacks pods, above all because `-A` was left out. */
 import { valueAt } from "../../../scenario/paths.ts";
+import { pluralize } from "../../../text/format/format.ts";
+import { grouped } from "../../../text/format/grouped.ts";
 import { nameList } from "../../../text/format/name-list.ts";
-import { textOf } from "../../../text/json/values.ts";
+import { fieldsOf, itemsOf, textOf } from "../../../text/json/values.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
 const NAMES_MAX = 3;
 
+/** The sources of volumes that a node never attaches. */
+const UNATTACHED = ["configMap", "secret", "projected", "downwardAPI", "emptyDir", "hostPath"];
+const REMEDY = "Export again with -A.";
+
+export function checkCompleteness(cluster: LiveCluster): void {
+  checkNamespaces(cluster);
+  checkVolumesInUse(cluster);
+}
+
+/**
+ * Compares each node's `volumesInUse`, which lists its mounted attachable volumes, with its exported pods.
+ * The list of a NotReady node is out of date.
+ */
+function checkVolumesInUse(cluster: LiveCluster): void {
+  const { draft, manifests, nodes } = cluster;
+  const podsOn = new Map(grouped(manifests.pods, ({ spec }) => spec?.nodeName));
+  const bare: string[] = [];
+  for (const [{ name, raw, isNotReady }, host] of nodes) {
+    const inUse = itemsOf(valueAt(raw, ["status", "volumesInUse"])).length;
+    if (inUse === 0 || isNotReady) continue;
+    const pods = podsOn.get(name) ?? [];
+    const attachable = pods
+      .flatMap((pod) => itemsOf(valueAt(cluster.rawOf("Pod", pod), ["spec", "volumes"])).map(fieldsOf))
+      .filter((volume) => !UNATTACHED.some((source) => source in volume));
+    if (pods.length === 0) bare.push(name);
+    else if (attachable.length < inUse)
+      draft.gaps.push({
+        text: `${name} has ${pluralize(inUse, "volume")} in use, but its exported pods have only ${attachable.length}. ${REMEDY}`,
+        hosts: [host],
+        hasRemedy: true,
+      });
+  }
+  // Whatever hid every pod of one node has probably hidden pods on the others too.
+  if (bare.length > 0)
+    draft.gaps.push({
+      text: `Volumes are in use on ${nameList(bare, NAMES_MAX, " and ")}, where the exports have no pods. ${REMEDY}`,
+      hosts: [...nodes.values()],
+      hasRemedy: true,
+    });
+}
+
 /** Records a gap if the exports list several namespaces but have objects in only one. */
-export function checkCompleteness({ draft, manifests, nodes, pods }: LiveCluster): void {
+function checkNamespaces({ draft, manifests, nodes, pods }: LiveCluster): void {
   const used = new Set([
     ...pods.map(({ imported }) => imported.namespace),
     ...manifests.listings.flatMap(({ items }) =>
@@ -20,7 +63,8 @@ export function checkCompleteness({ draft, manifests, nodes, pods }: LiveCluster
   const empty = listed.filter((name) => !used.has(name));
   if (used.size !== 1 || empty.length === 0) return;
   draft.gaps.push({
-    text: `The exports have objects only in the namespace ${[...used]}, and none in ${nameList(empty, NAMES_MAX, " or ")}. Export again with -A.`,
+    text: `The exports have objects only in the namespace ${[...used]}, and none in ${nameList(empty, NAMES_MAX, " or ")}. ${REMEDY}`,
     hosts: [...nodes.values()],
+    hasRemedy: true,
   });
 }

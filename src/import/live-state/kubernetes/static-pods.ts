@@ -11,6 +11,7 @@ import { controllerOf, hasFinished, isReady, readinessOf } from "../../formats/w
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
 import { carriesRequests } from "../../formats/workloads/software.ts";
 import type { KubernetesNode } from "../../node.ts";
+import { keepAnsweringApi } from "./answering-api.ts";
 import { assumeStackedEtcd } from "./external-etcd.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
@@ -37,9 +38,13 @@ export function addStaticPods(cluster: LiveCluster): void {
   const roleOf = new Map<string | undefined, KubernetesNode["role"]>(
     [...cluster.nodes.keys()].map(({ name, role }) => [name, role]),
   );
-  for (const [name, same] of programs) {
-    // A static pod that also runs on workers, such as kube-proxy, serves only its own node.
-    if (same.some(({ spec }) => (roleOf.get(spec?.nodeName) ?? "worker") === "worker")) continue;
+  // A static pod that also runs on workers, such as kube-proxy, serves only its own node.
+  const ofControlPlane = programs.filter(([, same]) =>
+    same.every(({ spec }) => (roleOf.get(spec?.nodeName) ?? "worker") !== "worker"),
+  );
+  const vital = ofControlPlane.flatMap(([name, same]) => (ETCD.test(name) || VITAL.test(name) ? same : []));
+  keepAnsweringApi(cluster, management, new Map(grouped(vital, ({ spec }) => spec?.nodeName)));
+  for (const [name, same] of ofControlPlane) {
     const byNode = new Map(same.map((pod) => [pod.spec?.nodeName, pod]));
     if (ETCD.test(name)) addMembers(cluster, management, byNode);
     else addProgram(cluster, management, name, byNode);
@@ -101,6 +106,11 @@ function brokenPart({ draft }: LiveCluster, text: string): Part {
   return { kind: "domain", index };
 }
 
+/** Returns whether the model starts with `node` down, which already stops its static pods. */
+function isDown({ draft, nodes }: LiveCluster, node: KubernetesNode): boolean {
+  return draft.hosts[nodes.get(node) as number].broken !== undefined;
+}
+
 /** Returns the node that is, or runs in, a member of a quorum. */
 function nodeOf({ draft, nodes }: LiveCluster, { kind, index }: Part): KubernetesNode | undefined {
   const isMember = ([{ name }, host]: [KubernetesNode, number]): boolean =>
@@ -121,8 +131,7 @@ function addMembers(cluster: LiveCluster, api: number, pods: StaticPods): void {
     const members = model.quorums[index].members.map((member) => {
       const node = nodeOf(cluster, member);
       const pod = pods.get(node?.name);
-      // A node that is NotReady is down in the model already.
-      if (node === undefined || node.isNotReady || (pod && isReady(pod))) return member;
+      if (node === undefined || isDown(cluster, node) || (pod && isReady(pod))) return member;
       return brokenPart(
         cluster,
         pod
@@ -144,7 +153,7 @@ function addProgram(cluster: LiveCluster, api: number, name: string, pods: Stati
     ({ role }) => role === "control-plane" || role === "api-server",
   );
   const isWorking = (node: KubernetesNode): boolean =>
-    node.isNotReady || isReady(pods.get(node.name) as PodManifest);
+    isDown(cluster, node) || isReady(pods.get(node.name) as PodManifest);
   if (servers.every((node) => pods.has(node.name) && isWorking(node))) return;
   const parts = [...cluster.nodes].flatMap(([node, host]): Part | [] => {
     const pod = pods.get(node.name);

@@ -1,0 +1,86 @@
+/**
+ * Finds what the exports show as working although the model starts with it down. The simulation cannot harm
+ * such a service or VM any further, so a question that touches it is at best unknown.
+ */
+import type { Model } from "../../model/model.ts";
+import type { Part } from "../../model/services.ts";
+import { availabilityTest, partsOfTerms } from "../../model/structure/terms.ts";
+import { finding } from "./answer.ts";
+import { isUp, type ProbeState } from "./probe-state.ts";
+import type { LiveSite, SiteGap } from "./site.ts";
+
+/** Call this in the live state, before any question. */
+export function contradictionGaps(probe: ProbeState): SiteGap[] {
+  return [...serviceGaps(probe), ...vmGaps(probe.site)];
+}
+
+function serviceGaps(probe: ProbeState): SiteGap[] {
+  const { site } = probe;
+  const isAvailable = availabilityTest(site.model, (part) => isUp(probe, part));
+  return [...site.services].flatMap(([index, name]) => {
+    if (isAvailable({ kind: "service", index })) return [];
+    const members = membersOf(site, index);
+    const hosts = members.flatMap((member) => workingHostOf(site, member) ?? []);
+    const isOfPods = members.some(
+      ({ kind, index }) => kind === "instance" && site.instances[index]?.workload,
+    );
+    const evidence = isOfPods ? "it has a ready pod" : "its machines may still run";
+    const check = isOfPods ? "services" : "quorum";
+    const text = `${name} counts as down already, although ${evidence}, so further harm to it cannot be judged.`;
+    const harm = { ...finding("interrupted", name, "may go down", [check]), down_s: null, down_max_s: null };
+    return gapsOnHosts(site.model, hosts, { text, check, harm });
+  });
+}
+
+/** Returns the hosts and instances of a service, without those of the reported services that it calls. */
+function membersOf({ model, services }: LiveSite, service: number): Part[] {
+  const found = new Map<string, Part>([[`service ${service}`, { kind: "service", index: service }]]);
+  // The loop also visits what it adds to the map.
+  for (const outer of found.values())
+    for (const part of partsOfTerms(model, outer))
+      if (part.kind !== "service" || !services.has(part.index)) found.set(`${part.kind} ${part.index}`, part);
+  return [...found.values()].filter(({ kind }) => kind === "host" || kind === "instance");
+}
+
+/** Returns the exported host of `member`, unless the exports show that the member itself does not work. */
+function workingHostOf({ model, instances }: LiveSite, { kind, index }: Part): number | undefined {
+  if (kind === "host") return index;
+  return instances[index]?.state === undefined ? model.instances[index].beginsOn?.[0] : undefined;
+}
+
+/** A hypervisor whose agent is down is listed as down too, although its VMs can still run. */
+function vmGaps({ model, hosts, instances }: LiveSite): SiteGap[] {
+  return instances.flatMap((vm, index) => {
+    const host = model.instances[index].beginsOn?.[0];
+    if (vm === undefined || vm.workload || host === undefined || !hosts[host].broken) return [];
+    const text = `${vm.name} is listed as running on ${hosts[host].name}, which is ${hosts[host].broken}, so it may still go down with that host.`;
+    const check = "host-state";
+    const harm = {
+      ...finding("interrupted", vm.name, "may go down", [check]),
+      down_s: null,
+      down_max_s: null,
+    };
+    return gapsOnHosts(model, [host], { text, check, harm });
+  });
+}
+
+/** Applies `gap` to `hosts`, and to the loss of any hypervisor or failure domain on which they depend. */
+function gapsOnHosts(model: Model, hosts: readonly number[], gap: SiteGap): SiteGap[] {
+  if (hosts.length === 0) return [];
+  const machines = new Set(hosts);
+  for (const host of machines) {
+    const vm = model.hosts[host].nestedIn;
+    for (const hypervisor of vm === undefined ? [] : (model.instances[vm].beginsOn ?? []))
+      machines.add(hypervisor);
+  }
+  const domains = new Set(
+    [...machines].flatMap((host) => model.hosts[host].requirements.flatMap((each) => each.domains)),
+  );
+  for (const domain of domains)
+    for (const outer of model.domains[domain].requirements.flatMap((each) => each.domains))
+      domains.add(outer);
+  return [
+    { ...gap, hosts, mayBlock: false },
+    { ...gap, hosts: [...machines], domains: [...domains], step: "failure" },
+  ];
+}

@@ -1,0 +1,32 @@
+/**
+ * Corrects a model in which NotReady nodes take the API down, although the API has answered the export.
+ * Static pods use the network of their host, so they also work on a node whose network plugin is not ready.
+ */
+import { isReady } from "../../formats/workloads/pods.ts";
+import type { PodManifest } from "../../formats/workloads/schemas.ts";
+import { exportedAvailability } from "../working-services.ts";
+import type { LiveCluster } from "./live-cluster.ts";
+
+/** `api` is the index of the API's service, and `podsOn` has the control plane's static pods by node. */
+export function keepAnsweringApi(
+  cluster: LiveCluster,
+  api: number,
+  podsOn: ReadonlyMap<string | undefined, readonly PodManifest[]>,
+): void {
+  const { draft } = cluster;
+  if (exportedAvailability(draft)({ kind: "service", index: api })) return;
+  for (const [{ name, isNotReady }, node] of cluster.nodes) {
+    if (!isNotReady || !podsOn.get(name)?.every(isReady)) continue;
+    // A KubeVirt node is also a hypervisor with the same name.
+    for (const [index, host] of draft.hosts.entries())
+      if (host.name === name && host.broken === "NotReady")
+        draft.hosts[index] = { ...host, broken: undefined, closed: "NotReady", staysClosed: true };
+    const workloads = new Set(cluster.movablePods.flatMap((pod) => (pod.node === node ? pod.imported : [])));
+    draft.gaps.push({
+      text: `${name} is NotReady, but its control plane pods are ready. Its other pods may neither work nor stop.`,
+      check: "quorum",
+      hosts: [node],
+      instances: cluster.pods.flatMap(({ imported, replica }) => (workloads.has(imported) ? replica : [])),
+    });
+  }
+}

@@ -1,0 +1,51 @@
+/** Corrects a model that starts with a service down, although the exports show that it works. */
+import type { Part } from "../../model/services.ts";
+import { availabilityTest } from "../../model/structure/terms.ts";
+import type { SiteDraft } from "./draft.ts";
+
+/** Returns a test of whether a component is up in the state that the draft has so far. */
+export function exportedAvailability(draft: SiteDraft): (part: Part) => boolean {
+  const { model, hosts, instances, brokenStaticPods } = draft;
+  const brokenNodeVms = new Set(
+    hosts.flatMap(({ broken }, host) => (broken ? model.hosts[host].nestedIn : [])),
+  );
+  const isHostUp = (host: number): boolean => {
+    const vm = model.hosts[host].nestedIn;
+    return !hosts[host].broken && (vm === undefined || isInstanceUp(vm));
+  };
+  const isInstanceUp = (instance: number): boolean => {
+    const { beginsOn } = model.instances[instance];
+    if (brokenNodeVms.has(instance) || instances[instance]?.state !== undefined) return false;
+    return beginsOn === undefined || beginsOn.some(isHostUp);
+  };
+  return availabilityTest(model, ({ kind, index }) => {
+    if (kind === "domain") return !brokenStaticPods.some(({ domain }) => domain === index);
+    return kind === "host" ? isHostUp(index) : isInstanceUp(index);
+  });
+}
+
+/**
+ * Removes the calls from a service with a ready pod to services that are down. With these calls, it would be
+ * down from the start, and the loss of its own pods would go unnoticed.
+ */
+export function dropBrokenCalls(draft: SiteDraft): void {
+  const { services } = draft.model;
+  const isUp = exportedAvailability(draft);
+  const isReadyPod = ({ kind, index }: Part): boolean =>
+    kind === "instance" && draft.instances[index]?.workload !== undefined && !draft.instances[index].state;
+  const visited = new Set<number>();
+  const visit = (index: number): void => {
+    if (visited.has(index)) return;
+    visited.add(index);
+    const parts = services[index].terms.flatMap((term) => term.parts);
+    // Callees come first, because `isUp` remembers its answers.
+    for (const part of parts) if (part.kind === "service") visit(part.index);
+    if (!parts.some(isReadyPod)) return;
+    const terms = services[index].terms.filter(
+      (term) =>
+        term.parts.some(({ kind }) => kind !== "service") || term.parts.filter(isUp).length >= term.need,
+    );
+    services[index] = { ...services[index], terms };
+  };
+  for (const index of services.keys()) visit(index);
+}
