@@ -77,6 +77,10 @@ export interface InventoryCluster {
    * Why VMs are not migrated automatically when a host is drained, as a clause such as "DRS is off in prod".
    */
   whyManual?: string;
+  /** Why DRS does not work even if it is enabled, as a clause. */
+  drsOutage?: string;
+  /** Whether vSphere HA leaves a VM down rather than violate an anti-affinity rule, if that is known. */
+  keepsApartOnRestart?: boolean;
   /** The number of host failures for which vSphere HA is known to reserve capacity. */
   failoverLevel?: number;
 }

@@ -22,7 +22,10 @@ export function withoutAssumedHarms(
 ): Outcome[] {
   const outcomes = [...cautious];
   let lenient = site;
-  for (const [, same] of grouped(site.assumptions, ({ check, unless }) => `${check} ${unless}`)) {
+  for (const [, same] of grouped(
+    site.assumptions,
+    ({ check, unless, mustUnblock = false }) => `${check} ${unless} ${mustUnblock}`,
+  )) {
     const [assumption] = same;
     const indexes = [...outcomes.keys()].filter((i) =>
       outcomes[i].findings.some((finding) => mayRestOn(finding, assumption)),
@@ -46,7 +49,7 @@ function harmKey(finding: WhatIfFinding): string {
 }
 
 function reconciled(cautious: Outcome, lenient: Outcome, assumption: SiteAssumption): Outcome {
-  const { check, unless, mustUnblock } = assumption;
+  const { check, unless, mustUnblock, hasRemedy } = assumption;
   if (mustUnblock && lenient.findings.some(({ kind }) => kind === "blocked")) return cautious;
   const remaining = new Set(lenient.findings.map(harmKey));
   const possible = cautious.findings.filter(
@@ -58,6 +61,7 @@ function reconciled(cautious: Outcome, lenient: Outcome, assumption: SiteAssumpt
     text: `${harm.text.slice(0, -1)}, unless ${unless}.`,
     check,
     harm,
+    hasRemedy,
   }));
   return {
     ...lenient,

@@ -169,6 +169,8 @@ export interface SiteAssumption {
   readonly check: CheckName;
   /** The condition under which the assumption is false, worded as the clause that follows "unless". */
   readonly unless: string;
+  /** True if `unless` says what would settle the assumption. */
+  readonly hasRemedy?: boolean;
   /** Returns a copy of the site in which the better case holds instead. */
   readonly lift: (site: LiveSite) => LiveSite;
   /**

@@ -75,6 +75,9 @@ export function columnOf(header: readonly string[], headings: readonly string[])
   );
 }
 
+/** Returns the standard spelling of the text in the column `key`, or undefined to keep the text. */
+export type Respelling = (key: string, text: string) => string | undefined;
+
 /**
  * Returns a reader for each row of `table`. Throws a UsageError if one of the `needed` columns is missing.
  */
@@ -82,6 +85,7 @@ export function rowReadersOf<K extends string>(
   table: InputTable,
   columns: ColumnHeadings<K>,
   needed: readonly NoInfer<K>[] = [],
+  respell?: Respelling,
 ): RowReader<K>[] {
   const keys = Object.keys(columns) as K[];
   const at = new Map(keys.map((key) => [key, columnOf(table.header, columns[key])]));
@@ -93,7 +97,7 @@ export function rowReadersOf<K extends string>(
     );
   }
   for (const column of at.values()) table.markRead?.(column);
-  return table.rows().map((row) => new RowReader(table, row, at));
+  return table.rows().map((row) => new RowReader(table, row, at, respell));
 }
 
 const YES = /^(true|yes|1|wahr|vrai|verdadero|vero|waar)$/i;
@@ -107,15 +111,18 @@ export class RowReader<K extends string> {
   readonly #table: InputTable;
   readonly #row: InputRow;
   readonly #at: ReadonlyMap<K, number>;
+  readonly #respell: Respelling | undefined;
 
-  constructor(table: InputTable, row: InputRow, at: ReadonlyMap<K, number>) {
+  constructor(table: InputTable, row: InputRow, at: ReadonlyMap<K, number>, respell?: Respelling) {
+    this.#respell = respell;
     this.#table = table;
     this.#row = row;
     this.#at = at;
   }
 
   text(key: K): string | undefined {
-    return this.#row.cell(this.#column(key))?.toString();
+    const text = this.#row.cell(this.#column(key))?.toString();
+    return text === undefined ? undefined : (this.#respell?.(key, text) ?? text);
   }
 
   /**

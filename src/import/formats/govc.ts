@@ -17,8 +17,16 @@ import {
   vcenterKey,
 } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
+import { knownValueOf, noteUnknownValues } from "./enumerations.ts";
 import type { Format } from "./format.ts";
-import { applyClusterConfig, type ClusterConfig, manualDrsMode, restartSettings } from "./vsphere.ts";
+import {
+  applyClusterConfig,
+  type ClusterConfig,
+  manualDrsMode,
+  restartSettings,
+  stopDrsWithoutAgents,
+} from "./vsphere.ts";
+import { VSPHERE_VALUES } from "./vsphere-enumerations.ts";
 
 const text = z.string().optional();
 const flag = z.boolean().optional();
@@ -29,6 +37,12 @@ const feature = z.object({ enabled: flag }).optional();
 /** The restart priority of a VM that follows its cluster. */
 const INHERITED = "clusterRestartPriority";
 
+/** An advanced option of HA. Newer versions of govc wrap its value with the name of its type. */
+const OPTION = z.object({
+  key: z.string(),
+  value: z.unknown().transform((value) => String((isMap(value) ? value._value : value) ?? "")),
+});
+
 const CONFIG = z.object({
   dasConfig: z.object({
     enabled: flag,
@@ -36,6 +50,7 @@ const CONFIG = z.object({
     vmMonitoring: text,
     vmComponentProtecting: text,
     admissionControlEnabled: flag,
+    option: z.array(OPTION).default([]),
     admissionControlPolicy: z
       .object({
         failoverLevel: z.number().optional(),
@@ -57,6 +72,8 @@ const CONFIG = z.object({
     .array(
       z.object({
         key: id,
+        // This older field is only a fallback for the one in `dasSettings`.
+        restartPriority: text,
         dasSettings: z.object({ restartPriority: text, isolationResponse: text }).optional(),
       }),
     )
@@ -68,6 +85,7 @@ const CONFIG = z.object({
     enableVmBehaviorOverrides: flag,
   }),
   drsVmConfig: z.array(z.object({ key: id, enabled: flag, behavior: text })).default([]),
+  systemVMsConfig: z.object({ deploymentMode: text }).optional(),
   dpmConfigInfo: feature,
   infraUpdateHaConfig: feature,
   proactiveDrsConfig: feature,
@@ -103,7 +121,7 @@ export const govc: Format = {
   title: "govc",
   unusedNote: "not-used-govc",
   knowsListing: ({ items }) => items.some(isConfig),
-  read({ listings }, inventory) {
+  read({ listings, unused }, inventory) {
     const fileOf = new Map<InventoryCluster, string>();
     for (const listing of listings)
       for (const { val: config } of itemsOf([listing], isConfig, PROPERTY)) {
@@ -114,7 +132,16 @@ export const govc: Format = {
           );
         fileOf.set(cluster, listing.file);
         noteIgnored(inventory, config, cluster);
+        checkValues(inventory, config, cluster);
         addConfig(config, cluster);
+        // Only a mandatory rule of an estate can refuse a restart. `whatif` has its own way to keep the
+        // others.
+        if (cluster.keepsApartOnRestart && !inventory.keepsLiveState)
+          cluster.rules = cluster.rules.map((rule) =>
+            rule.kind === "apart" ? { ...rule, must: true } : rule,
+          );
+        for (const option of config.dasConfig.option)
+          if (!isKeepApart(option)) unused("HA option", option.key);
       }
   },
   irrelevant: [
@@ -124,7 +151,8 @@ export const govc: Format = {
         "name",
         "op",
         /(^|\.)(_typeName|dynamicType|type|key|ruleUuid|userCreated|uniqueID|status|inCompliance)$/,
-        /^val\.(vmSwapPlacement|spbmEnabled|cryptoConfig|systemVMsConfig|vsanCoreConfig|\w+HardwareVersionKey)$/,
+        /^val\.systemVMsConfig\./,
+        /^val\.(vmSwapPlacement|spbmEnabled|cryptoConfig|vsanCoreConfig|\w+HardwareVersionKey)$/,
         /^val\.vsanHostConfig\.(enabled|clusterInfo|storageInfo|networkInfo)$/,
         "val.vsanConfigInfo",
       ],
@@ -134,7 +162,7 @@ export const govc: Format = {
         "These fields repeat or refine a setting that is read, or that a note names when it is enabled.",
       fields: [
         /^val\.(dpmConfigInfo|infraUpdateHaConfig|proactiveDrsConfig)\./,
-        /^val\.dasVmConfig\.(restartPriority|powerOffOnIsolation)$/,
+        "val.dasVmConfig.powerOffOnIsolation",
         "val.dpmHostConfig",
         "val.dasConfig.failoverLevel",
       ],
@@ -148,9 +176,9 @@ function addConfig(config: Config, cluster: InventoryCluster): void {
   for (const check of ["host-rules", "rules", "automation", "admission"] as const)
     cluster.facts.missingInputs.delete(check);
   addDrsOverrides(config, cluster);
-  const priorities = new Map(
-    config.dasVmConfig.map(({ key, dasSettings }) => [key, dasSettings?.restartPriority]),
-  );
+  if (config.systemVMsConfig?.deploymentMode === "ABSENT")
+    stopDrsWithoutAgents(cluster, "it is in retreat mode");
+  const priorities = new Map(config.dasVmConfig.map((override) => [override.key, priorityOf(override)]));
   const usual = restartSettings(config.dasConfig.defaultVmSettings?.restartPriority);
   for (const { ids, settings } of cluster.vms) {
     const own = priorities.get(ids[0]) ?? INHERITED;
@@ -164,6 +192,32 @@ function addConfig(config: Config, cluster: InventoryCluster): void {
     const host = cluster.hosts.find(({ id }) => id !== undefined && id === hostSystem);
     if (host !== undefined) host.faultDomain ??= faultDomainInfo?.name;
   }
+}
+
+function priorityOf({ dasSettings, restartPriority }: Config["dasVmConfig"][number]): string | undefined {
+  return dasSettings?.restartPriority ?? restartPriority;
+}
+
+function isKeepApart({ key }: z.infer<typeof OPTION>): boolean {
+  return key.toLowerCase() === VSPHERE_VALUES.keepApart.field.toLowerCase();
+}
+
+function checkValues(inventory: Inventory, config: Config, cluster: InventoryCluster): void {
+  const { dasConfig, dasVmConfig, drsVmConfig } = config;
+  const settings = clusterConfigOf(config, cluster);
+  const keys = ["hostMonitoring", "isolation", "vmMonitoring", "storageLoss", "behavior"] as const;
+  noteUnknownValues(inventory, "cluster", cluster.name, [
+    ...keys.map((key) => [VSPHERE_VALUES[key], settings[key]] as const),
+    [VSPHERE_VALUES.priority, dasConfig.defaultVmSettings?.restartPriority],
+    [VSPHERE_VALUES.keepApart, dasConfig.option.find(isKeepApart)?.value],
+  ]);
+  const priorities = new Map(dasVmConfig.map((override) => [override.key, priorityOf(override)]));
+  const behaviors = new Map(drsVmConfig.map(({ key, behavior }) => [key, behavior]));
+  for (const { name, ids } of cluster.vms)
+    noteUnknownValues(inventory, "VM", name, [
+      [VSPHERE_VALUES.priority, priorities.get(ids[0])],
+      [VSPHERE_VALUES.behavior, behaviors.get(ids[0])],
+    ]);
 }
 
 function addDrsOverrides({ drsConfig, drsVmConfig }: Config, { vms }: InventoryCluster): void {
@@ -280,7 +334,9 @@ function clusterConfigOf(
   cluster: InventoryCluster,
 ): ClusterConfig {
   const { isolationResponse, vmComponentProtectionSettings: protection } = das.defaultVmSettings ?? {};
+  const keepApart = knownValueOf(VSPHERE_VALUES.keepApart, das.option.find(isKeepApart)?.value ?? "");
   return {
+    keepApart: keepApart === undefined ? undefined : keepApart === "true",
     ha: das.enabled,
     hostMonitoring: das.hostMonitoring,
     isolation: isolationResponse,

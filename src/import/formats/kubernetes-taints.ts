@@ -7,6 +7,8 @@ const text = z.coerce
   .nullish()
   .transform((value) => value ?? undefined);
 
+export const TAINT_EFFECTS = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
+
 export const TOLERATION = z.object({
   key: text,
   operator: text,

@@ -16,6 +16,7 @@ import {
 import type { KubernetesNode } from "../node.ts";
 import { addNote } from "../notes/add.ts";
 import { recordInputs } from "../restrictions.ts";
+import { type Enumeration, noteUnknownValues } from "./enumerations.ts";
 import { clusterNameOfFolder } from "./file-names.ts";
 import type { Format } from "./format.ts";
 import { checkHarvester } from "./harvester-checks.ts";
@@ -98,6 +99,11 @@ function addKubevirtCluster(source: HostingCluster, isOneOfSeveral: boolean, inv
   });
   const checked = { cluster, nodeOf: (host?: InventoryHost) => host && source.nodes.get(host.name) };
   for (const each of running) checkGuest(checked, each);
+  for (const { guest } of running)
+    noteUnknownValues(inventory, "VM", keyOf(guest), [
+      [EVICTION_STRATEGIES, guest.spec.evictionStrategy],
+      [RUN_STRATEGIES, guest.runStrategy],
+    ]);
   if (platform === "harvester") checkHarvester(checked, running);
   if (inventory.keepsLiveState) checkHandlers(cluster);
   const [hasNodes, hasNoClaims] = [nodes.length > 0, cluster.vms.every(({ claims }) => !claims?.length)];
@@ -135,6 +141,14 @@ const EVICTIONS = new Map([
   ["LiveMigrateIfPossible", "migrate-if-possible"],
   ["None", "restart"],
 ]);
+const EVICTION_STRATEGIES: Enumeration = {
+  field: "evictionStrategy",
+  values: [...EVICTIONS.keys(), "External"],
+};
+const RUN_STRATEGIES: Enumeration = {
+  field: "runStrategy",
+  values: ["Always", "RerunOnFailure", "Manual", "Once", "Halted"],
+};
 
 /**
  * Converts a KubeVirt VM to an inventory VM. A running VirtualMachineInstance already has the sizes of its

@@ -17,6 +17,7 @@ import {
 } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { addFact, recordInputs } from "../restrictions.ts";
+import { type Enumeration, noteUnknownValues } from "./enumerations.ts";
 import type { Format } from "./format.ts";
 
 const text = z.string().optional();
@@ -58,6 +59,22 @@ const VM = z.object({
   categories: anyList,
   protectionType: text,
 });
+
+/** The other states of a host, such as those of an HA failover, are not simulated. */
+const VALUES = {
+  nodeStatus: { field: "nodeStatus", values: ["NORMAL", "TO_BE_REMOVED", "OK_TO_BE_REMOVED"] },
+  state: {
+    field: "hypervisor.state",
+    values: [
+      "ACROPOLIS_NORMAL",
+      "ENTERING_MAINTENANCE_MODE",
+      "ENTERED_MAINTENANCE_MODE",
+      "ENTERING_MAINTENANCE_MODE_FROM_HA_FAILOVER",
+    ],
+  },
+  connection: { field: "acropolisConnectionState", values: ["CONNECTED", "DISCONNECTED"] },
+  gpuMode: { field: "gpus.mode", values: ["VIRTUAL", "PASSTHROUGH_GRAPHICS", "PASSTHROUGH_COMPUTE"] },
+} satisfies Record<string, Enumeration>;
 
 const isHost = (item: RawMap) => "extId" in item && "hostName" in item;
 const isVm = (item: RawMap) => "extId" in item && "numSockets" in item;
@@ -144,7 +161,9 @@ export const nutanix: Format = {
       };
       addVm(inventory, cluster, vm, runs ? undefined : "powered off");
       if (cluster !== undefined && !isAgentVm) checkVm(cluster, vm, listedVm);
+      if (listedVm.cluster) checkPowerState(clusters.get(listedVm.cluster.extId), listedVm);
     }
+    checkValues(hosts, vms, inventory);
     for (const host of hosts) checkHost(clusterOf(host.cluster.uuid), host);
     for (const cluster of clusters.values()) {
       recordInputs(cluster, { "host-state": hosts.length > 0 });
@@ -178,6 +197,30 @@ function checkVm(cluster: InventoryCluster, vm: Vm, listed: z.infer<typeof VM>):
   if (pcieDevices?.length || gpus?.some(({ mode }) => mode?.startsWith("PASSTHROUGH")))
     addFact(vm, "migration", "immovable", "has a passthrough device");
   if (isLiveMigrateCapable === false) addFact(vm, "migration", "immovable", "cannot be live-migrated");
+}
+
+/** A VM that is neither on nor off is left out of the model, but may still occupy its host. */
+function checkPowerState(cluster: InventoryCluster | undefined, vm: z.infer<typeof VM>): void {
+  const { name, powerState = "unknown", host } = vm;
+  if (cluster === undefined || powerState === "ON" || powerState === "OFF") return;
+  const known = cluster.hosts.find(({ id }) => id === host?.extId);
+  const text = `${name} is in the state ${powerState}, so it may still have to move.`;
+  cluster.facts.doubts.push({ check: "inventory", text, hosts: known && [known] });
+}
+
+function checkValues(
+  hosts: readonly z.infer<typeof HOST>[],
+  vms: readonly z.infer<typeof VM>[],
+  inventory: Inventory,
+): void {
+  for (const { hostName, nodeStatus, hypervisor } of hosts)
+    noteUnknownValues(inventory, "host", hostName, [
+      [VALUES.nodeStatus, nodeStatus],
+      [VALUES.state, hypervisor?.state],
+      [VALUES.connection, hypervisor?.acropolisConnectionState],
+    ]);
+  for (const { name, gpus } of vms.filter(({ powerState }) => powerState === "ON"))
+    noteUnknownValues(inventory, "VM", name, gpus?.map(({ mode }) => [VALUES.gpuMode, mode]) ?? []);
 }
 
 function checkHost(cluster: InventoryCluster, host: z.infer<typeof HOST>): void {

@@ -2,6 +2,7 @@
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
 import { itemsOf, type Listing } from "../files/listing.ts";
+import type { Enumeration } from "./enumerations.ts";
 
 const id = z.union([z.string(), z.number()]).transform(String);
 const text = z
@@ -106,6 +107,13 @@ export const SERVICES = listOf(
   (item) => /^nova-/.test(String(item.Binary)) && "Host" in item,
   z.object({ Binary: z.string(), Host: z.string(), Zone: text, Status: text, State: text }),
 );
+
+/** A server in an unknown state has a check of its own, in openstack-checks.ts. */
+export const OPENSTACK_VALUES = {
+  state: { field: "State", values: ["up", "down"] },
+  status: { field: "Status", values: ["enabled", "disabled"] },
+  policy: { field: "Policy", values: ["affinity", "anti-affinity", "soft-affinity", "soft-anti-affinity"] },
+} satisfies Record<string, Enumeration>;
 
 export type Hypervisor = ReturnType<typeof HYPERVISORS.in>[number];
 export type Server = ReturnType<typeof SERVERS.in>[number];

@@ -25,6 +25,7 @@ import {
 import { addGeneralNote, addNote } from "../notes/add.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
 import { recordInputs } from "../restrictions.ts";
+import { noteUnknownValues } from "./enumerations.ts";
 import type { Format } from "./format.ts";
 import {
   AGGREGATE_SPEC_PREFIX,
@@ -47,6 +48,7 @@ import {
   GROUPS,
   HYPERVISORS,
   type Hypervisor,
+  OPENSTACK_VALUES,
   SERVERS,
   SERVICES,
   type Server,
@@ -251,6 +253,11 @@ function addServices({ listings, inventory, listed }: Cloud): void {
     ...services,
     ...HYPERVISORS.in(listings).map((it) => ({ ...it, Host: it["Hypervisor Hostname"] })),
   ];
+  for (const { Host, State, Status } of states)
+    noteUnknownValues(inventory, "host", listed(Host)?.name ?? Host, [
+      [OPENSTACK_VALUES.state, State],
+      [OPENSTACK_VALUES.status, Status],
+    ]);
   const hostsOf = (some: typeof states) => [...new Set(some.flatMap(({ Host }) => listed(Host) ?? []))];
   for (const host of hostsOf(states.filter(({ Status }) => Status === "disabled"))) host.state = "disabled";
   for (const host of hostsOf(states.filter(({ State }) => State === "down"))) host.state = "offline";
@@ -387,6 +394,7 @@ function rulesOf({ listings, cluster, inventory }: Cloud, servers: readonly List
     const members = Members.flatMap((id) => serverWithId.get(id) ?? []);
     if (members.length < Members.length) incomplete.push({ name });
     const [policy = ""] = [...Policy, ...Policies];
+    noteUnknownValues(inventory, "rule", name, [[OPENSTACK_VALUES.policy, policy]]);
     const stated = new Map(Rules).get("max_server_per_host");
     const isLimitUnknown = policy === "anti-affinity" && stated === undefined && shareHosts(members);
     const mostPerHost = Number(stated ?? 1);

@@ -3,6 +3,7 @@ import { lackRefusal } from "../../catalog/checks/refusal.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { InventoryCluster, Vm } from "../inventory.ts";
 import { addFact, limitHosts } from "../restrictions.ts";
+import type { Enumeration } from "./enumerations.ts";
 
 export interface GuestState {
   readonly status?: string;
@@ -17,6 +18,19 @@ export interface NodeStorage {
   readonly status?: string;
   readonly shared?: number | boolean;
 }
+
+/** The states are those of pve-ha-manager, in Manager.pm, NodeStatus.pm and the status API. */
+export const PROXMOX_VALUES = {
+  guestHaState: {
+    field: "hastate",
+    values: `started stopped disabled ignored request_start request_start_balance request_stop fence recovery
+      migrate relocate freeze error`.split(/\s+/),
+  },
+  // A node in any other HA state is about to be fenced, or has left the cluster.
+  nodeHaState: { field: "hastate", values: ["online", "maintenance"] },
+  nodeStatus: { field: "status", values: ["online", "offline", "unknown"] },
+  affinity: { field: "affinity", values: ["positive", "negative"] },
+} satisfies Record<string, Enumeration>;
 
 /** The states in which the HA manager is acting on a guest, or has given up on it. */
 const UNSETTLED = /^(request_\w+|fence|recovery|migrate|relocate|freeze|error)$/;

@@ -8,6 +8,8 @@ import type { RawMap } from "../../scenario/paths.ts";
 import { itemsOf, type Listing } from "../files/listing.ts";
 import type { Inventory, InventoryCluster, InventoryRule } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
+import { noteUnknownValues } from "./enumerations.ts";
+import { PROXMOX_VALUES } from "./proxmox-checks.ts";
 
 const text = z.string().optional();
 /** The schema of an optional Proxmox flag, which is a number or a boolean. */
@@ -57,6 +59,8 @@ export function haRules(
     "node-priorities",
     ranked.map(({ rule }) => ({ name: rule })),
   );
+  for (const { rule, affinity } of rules)
+    noteUnknownValues(inventory, "rule", rule, [[PROXMOX_VALUES.affinity, affinity]]);
   return rules.map((rule) => ruleOf(rule, cluster));
 }
 

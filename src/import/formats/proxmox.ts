@@ -18,9 +18,10 @@ import {
 } from "../inventory.ts";
 import { addGeneralNote, addNote } from "../notes/add.ts";
 import { addFact, recordInputs } from "../restrictions.ts";
+import { noteUnknownValues } from "./enumerations.ts";
 import { clusterNameOfFile, folderOf, nearestTo } from "./file-names.ts";
 import type { Format } from "./format.ts";
-import { checkGuest, checkStorage, isManagedByHa } from "./proxmox-checks.ts";
+import { checkGuest, checkStorage, isManagedByHa, PROXMOX_VALUES } from "./proxmox-checks.ts";
 import { haRules, isHaEntry, isOfType, PROXMOX_FLAG } from "./proxmox-ha.ts";
 
 const text = z.string().optional();
@@ -156,6 +157,11 @@ function clusterOf(listings: readonly Listing[], name: string, inventory: Invent
       memory: maxmem || undefined,
       usedMemory: mem || undefined,
     });
+  for (const { node, status = "online", hastate } of nodes)
+    noteUnknownValues(inventory, "host", node, [
+      [PROXMOX_VALUES.nodeStatus, status],
+      [PROXMOX_VALUES.nodeHaState, status === "online" ? hastate : undefined],
+    ]);
   const unavailable = nodes.filter(
     ({ status = "online", hastate }) => status !== "online" || hastate === "maintenance",
   );
@@ -201,6 +207,8 @@ function clusterOf(listings: readonly Listing[], name: string, inventory: Invent
       guest.template ? "template" : guest.status === "running" ? undefined : "powered off",
     );
     if (!guest.template && !/^(running|stopped)$/.test(guest.status ?? "")) unsettled.push(vm);
+    if (guest.status === "running")
+      noteUnknownValues(inventory, "VM", vm.name, [[PROXMOX_VALUES.guestHaState, guest.hastate]]);
     if (!guest.template) checkGuest(cluster, vm, guest);
     if (guest.type === "lxc") addFact(vm, "vm-state", "restarts", "is a container");
   }

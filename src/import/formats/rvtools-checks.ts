@@ -5,9 +5,17 @@ import type { InventoryCluster, InventoryHost } from "../inventory.ts";
 import { addFact, limitMigration, recordInputs } from "../restrictions.ts";
 import { DatastoreChecks } from "./rvtools-datastores.ts";
 import { checkHardware, type HostRows } from "./rvtools-hardware.ts";
+import type { RowsOfVm } from "./rvtools-joins.ts";
 import { NetworkChecks } from "./rvtools-networks.ts";
-import { type HostReference, isCellSet, SHEETS, type Sheet, type SheetRecord } from "./rvtools-sheets.ts";
-import { datastoreIn, type RvtoolsVm, rowsFinder, type VmDetails } from "./rvtools-vms.ts";
+import {
+  type HostReference,
+  isCellSet,
+  SHEETS,
+  type Sheet,
+  type SheetRecord,
+  type VmColumn,
+} from "./rvtools-sheets.ts";
+import { datastoreIn, type RvtoolsVm, type VmDetails } from "./rvtools-vms.ts";
 
 /** The parts of an RVTools export that the checks of VMs read. */
 export interface CheckedExport {
@@ -16,13 +24,14 @@ export interface CheckedExport {
   readonly details: VmDetails;
   readonly hostRows: HostRows;
   readonly rowsOf: <K extends string>(sheet: Sheet<K>) => RowReader<K>[];
+  readonly rowsOfVm: <K extends string>(sheet: Sheet<K | VmColumn>) => RowsOfVm<RowReader<K | VmColumn>>;
   /** Returns whether the export has `sheet` with all `columns`. An empty sheet counts. */
   readonly has: <K extends string>(sheet: Sheet<K>, ...columns: NoInfer<K>[]) => boolean;
   readonly hostIn: (row: HostReference) => InventoryHost | undefined;
 }
 
 export function checkVms(checked: CheckedExport): void {
-  const { clusters, vms, details, hostRows, rowsOf, has, hostIn } = checked;
+  const { clusters, vms, details, hostRows, rowsOf, rowsOfVm, has, hostIn } = checked;
   const datastores = new DatastoreChecks(details);
   const networks = new NetworkChecks({
     portGroups: new Map(grouped(rowsOf(SHEETS.vPort), hostIn)),
@@ -30,17 +39,17 @@ export function checkVms(checked: CheckedExport): void {
     switches: rowsOf(SHEETS.dvSwitch),
     distributedGroups: rowsOf(SHEETS.dvPort),
   });
-  const disksOf = rowsFinder(rowsOf(SHEETS.vDisk));
-  const adaptersOf = rowsFinder(rowsOf(SHEETS.vNetwork));
-  const drivesOf = rowsFinder([...rowsOf(SHEETS.vCD), ...rowsOf(SHEETS.vFloppy)]);
-  const usbDevicesOf = rowsFinder(rowsOf(SHEETS.vUSB));
+  const disksOf = rowsOfVm(SHEETS.vDisk);
+  const adaptersOf = rowsOfVm(SHEETS.vNetwork);
+  const [cdsOf, floppiesOf] = [rowsOfVm(SHEETS.vCD), rowsOfVm(SHEETS.vFloppy)];
+  const usbDevicesOf = rowsOfVm(SHEETS.vUSB);
   const [hasDisks, hasAdapters] = [has(SHEETS.vDisk, "path"), has(SHEETS.vNetwork, "network")];
   for (const running of vms) {
     const { row, vm } = running;
     const [disks, adapters] = [disksOf(row), adaptersOf(row)];
     datastores.check(running, disks);
     for (const adapter of adapters) networks.check(running, adapter);
-    for (const drive of drivesOf(row)) checkDrive(running, drive, datastores);
+    for (const drive of [...cdsOf(row), ...floppiesOf(row)]) checkDrive(running, drive, datastores);
     checkHardware(running, hostRows);
     if (disks.some((disk) => /^virtual/i.test(disk.text("sharedBus") ?? "")))
       addFact(vm, "shared-buses", "immovable", "has a SCSI controller with virtual bus sharing");

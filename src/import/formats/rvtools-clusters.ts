@@ -3,6 +3,7 @@ import { pluralize } from "../../text/format/format.ts";
 import type { InventoryCluster, InventoryHost } from "../inventory.ts";
 import { recordInputs } from "../restrictions.ts";
 import type { HostRows } from "./rvtools-hardware.ts";
+import { checkClusterAgents } from "./rvtools-recovery.ts";
 import { isCellSet, type SheetRecord } from "./rvtools-sheets.ts";
 import { isPoweredOn } from "./rvtools-vms.ts";
 
@@ -15,7 +16,11 @@ export interface ClusterRows {
 
 export function checkCluster(cluster: InventoryCluster, rows: ClusterRows): void {
   for (const host of cluster.hosts) checkHost(cluster, host, rows);
-  const { clusterRow } = rows;
+  const { clusterRow, vmRows } = rows;
+  checkClusterAgents(
+    cluster,
+    cluster.hosts.flatMap((host) => vmRows.get(host) ?? []),
+  );
   const hasRow = (...keys: ("ha" | "drs" | "admission")[]): boolean =>
     cluster.isStandalone === true || keys.every((key) => clusterRow?.text(key) !== undefined);
   recordInputs(cluster, { automation: hasRow("ha", "drs"), admission: hasRow("admission") });

@@ -6,6 +6,7 @@ import { hostFinder } from "../../text/host-names.ts";
 import type { InventoryCluster, InventoryDatastore, Vm } from "../inventory.ts";
 import { addFact, type HostTest, limitHosts, recordInputs } from "../restrictions.ts";
 import { isCellSet, type SheetRecord } from "./rvtools-sheets.ts";
+import { isTotal } from "./rvtools-strays.ts";
 import { datastoreIn, type RvtoolsVm, type VmDetails } from "./rvtools-vms.ts";
 
 type DatastoreRow = SheetRecord<"vDatastore">;
@@ -55,7 +56,8 @@ export class DatastoreChecks {
   addUnused(cluster: InventoryCluster, rows: readonly DatastoreRow[]): void {
     for (const row of rows) {
       const name = row.text("name");
-      if (name !== undefined && row.number("hosts") !== 1) this.#datastoreIn(cluster, name, undefined);
+      if (name !== undefined && row.number("hosts") !== 1 && !isTotal(row, "type"))
+        this.#datastoreIn(cluster, name, undefined);
     }
   }
 

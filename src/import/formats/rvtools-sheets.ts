@@ -18,7 +18,15 @@ import type { SheetChoice } from "../files/workbook.ts";
 
 const SERVER = ["VI SDK Server"];
 const SCOPE = { server: SERVER, datacenter: ["Datacenter"], cluster: ["Cluster"] };
-const VM_IDENTITY = { name: ["VM", "VM Name"], id: ["VM ID", "Object ID"], host: ["Host"], ...SCOPE };
+const VM_IDENTITY = {
+  name: ["VM", "VM Name"],
+  id: ["VM ID", "Object ID"],
+  power: ["Powerstate"],
+  host: ["Host"],
+  ...SCOPE,
+};
+/** The columns of every sheet whose rows belong to VMs. */
+export type VmColumn = keyof typeof VM_IDENTITY;
 const VM_COLUMNS = { ...VM_IDENTITY, annotation: ["Annotation", "Notes"] };
 const ALLOCATION = { reserved: ["Reservation"], limit: ["Limit"], shares: ["Level", "SharesLevel"] };
 
@@ -60,7 +68,6 @@ export const SHEETS = {
     "vInfo",
     {
       ...VM_COLUMNS,
-      power: ["Powerstate"],
       template: ["Template"],
       placeholder: ["SRM Placeholder"],
       dnsName: ["DNS Name", "vInfoGuestHostName"],
@@ -71,6 +78,9 @@ export const SHEETS = {
       capacity: ["Total disk capacity MiB", "Total disk capacity MB", "Total disk capacity"],
       system: ["OS according to the VMware Tools", "vInfoOSTools"],
       priority: ["HA Restart Priority"],
+      isProtected: ["DAS protection"],
+      isFailingOver: ["Vm Failover In Progress"],
+      entersSetup: ["Boot BIOS setup"],
       ruleKinds: ["Cluster rule(s)", "vInfoClusterRule"],
       ruleNames: ["Cluster rule name(s)", "vInfoClusterRuleName"],
       path: ["Path"],

@@ -135,7 +135,7 @@ export const IRRELEVANT_RVTOOLS_PARTS: readonly IrrelevantParts[] = [
     columns: headings(`VI SDK*, UUID, VM UUID, Object ID, Annotation, Folder*, vApp, OS according*, Guest*,
       Customization Info, Creation date, Change Version, PowerOn, Suspend*, *directory, HW *, Firmware,
       EFI Secure boot, EnableUUID, CBT, Num Monitors, Video Ram*, Op Notification Timeout, Reboot PowerOff,
-      Boot Required, Boot retry*, Boot BIOS setup, Boot time, Hot Add, Hot Remove, Numa Hotadd Exposed, Vendor,
+      Boot Required, Boot retry*, Boot time, Hot Add, Hot Remove, Numa Hotadd Exposed, Vendor,
       Serial number, Service tag, OEM specific string, BIOS *, Certificate *,
       Assigned License*, Time Zone*, GMT Offset, NTP*, Console, ATS *, *power man. policy, *CPU power man*,
       Host Power Policy, Block size, Max Blocks, # Extents, Major Version, Version, VMFS Upgradeable, MHA, URL,
@@ -147,7 +147,8 @@ export const IRRELEVANT_RVTOOLS_PARTS: readonly IrrelevantParts[] = [
       Address, MAC, Uplink port`),
   },
   {
-    reason: "These columns are momentary readings, or follow from columns that are read.",
+    reason:
+      "These columns follow from others that are read, or are readings that refuse no migration or restart.",
     columns:
       headings(`Powerstate, Template, SRM Placeholder, Config status, OverallStatus, Compliance Check State,
       Heartbeat, Consolidation Needed, Overall Cpu Readiness, CPU ready %, CPU co-stop, CPU usage %, Active*,
@@ -155,7 +156,7 @@ export const IRRELEVANT_RVTOOLS_PARTS: readonly IrrelevantParts[] = [
       Cluster free space *, Sockets, Cores p/s, Max, Shares, *Entitlement, Overhead, Consumed *, Private, Shared,
       Ballooned, # VMs*, VMs per Core, vCPUs per Core, vRAM, VM Used memory,
       VM Memory *, HT *, NumCpuThreads, Effective *, Num VMotions, Cluster Settings,
-      DAS protection, FT Role, FT Latency, FT Bandwidth, FT Sec. Latency, Vm Failover In Progress,
+      FT Role, FT Latency, FT Bandwidth, FT Sec. Latency,
       DPM default behavior, DPM Host Power Action Rate, Storage VMotion support`),
   },
 ];

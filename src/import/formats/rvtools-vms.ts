@@ -12,11 +12,11 @@ import {
   type Vm,
 } from "../inventory.ts";
 import { narrowCandidates } from "./narrowed.ts";
+import type { RowsOfVm } from "./rvtools-joins.ts";
 import { SHEETS, type SheetRecord } from "./rvtools-sheets.ts";
 import { restartSettings } from "./vsphere.ts";
 
 export const LIST_SEPARATOR = /\s*[,;\n]\s*/;
-const WHERE = ["datacenter", "cluster", "host"] as const;
 
 /** A running VM with its row in the vInfo sheet. */
 export interface RvtoolsVm {
@@ -33,11 +33,10 @@ export class VmDetails {
   readonly #mounts = new Map<SheetRecord<"vDatastore">, readonly string[]>();
 
   constructor(
-    cpu: SheetRecord<"vCPU">[],
-    memory: SheetRecord<"vMemory">[],
+    cpuRowsOf: RowsOfVm<SheetRecord<"vCPU">>,
+    memoryRowsOf: RowsOfVm<SheetRecord<"vMemory">>,
     datastores: SheetRecord<"vDatastore">[],
   ) {
-    const [cpuRowsOf, memoryRowsOf] = [rowsFinder(cpu), rowsFinder(memory)];
     this.cpu = (row) => cpuRowsOf(row).at(0);
     this.memory = (row) => memoryRowsOf(row).at(0);
     this.#datastores = new Map(grouped(datastores, (row) => row.text("name") ?? ""));
@@ -125,25 +124,6 @@ export class VmDetails {
 }
 
 /**
- * Returns a function that finds a VM's rows among `rows` by name. VMs with the same name are distinguished by
- * ID and vCenter, where `rows` has those values, and then by datacenter, cluster and host.
- */
-export function rowsFinder<
-  R extends Pick<RowReader<"name" | "id" | "server" | (typeof WHERE)[number]>, "text">,
->(rows: readonly R[]): (vm: SheetRecord<"vInfo">) => readonly R[] {
-  const named = new Map(grouped(rows, (row) => row.text("name")));
-  return (vm) => {
-    const same = (named.get(vm.text("name")) ?? []).filter((row) =>
-      (["id", "server"] as const).every((key) => [undefined, vm.text(key)].includes(row.text(key))),
-    );
-    return narrowCandidates(
-      same,
-      WHERE.map((key) => (row) => row.text(key) === vm.text(key)),
-    );
-  };
-}
-
-/**
  * Returns the bytes that ESXi holds for a VM, in memory or swapped. It returns undefined if the consumed
  * memory is 0, which for a running VM means that it was not measured.
  */
@@ -207,7 +187,12 @@ export function mebibytesToBytes(mebibytes: number | undefined): number | undefi
   return mebibytes ? mebibytes * MIB : undefined;
 }
 
-export function isPoweredOn(row: SheetRecord<"vInfo">): boolean {
+/** Returns true for a VM of vSphere Cluster Services (vCLS). */
+export function isClusterAgent(row: SheetRecord<"vInfo">): boolean {
+  return /^vCLS\b/.test(row.text("name") ?? "");
+}
+
+export function isPoweredOn(row: Pick<RowReader<"power">, "text">): boolean {
   return /on$/i.test(row.text("power") ?? "on");
 }
 
@@ -222,7 +207,7 @@ export function exclusionReasonOf(row: SheetRecord<"vInfo">): ExclusionReason | 
   if (!/^(powered ?)?(on|off)$|^suspended$/i.test(power))
     throw row.errorAt("power", "is not a power state; use poweredOn, poweredOff or suspended");
   if (!isPoweredOn(row)) return "powered off";
-  if (/^vCLS\b/.test(row.text("name") ?? "")) return "vCLS agent";
+  if (isClusterAgent(row)) return "vCLS agent";
   return row.number("cpu") && row.number("memory") ? undefined : "without a size";
 }
 

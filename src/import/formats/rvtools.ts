@@ -18,9 +18,11 @@ import {
 import { addGeneralNote, addNote } from "../notes/add.ts";
 import type { Format } from "./format.ts";
 import { narrowCandidates } from "./narrowed.ts";
-import { checkVms } from "./rvtools-checks.ts";
+import { type CheckedExport, checkVms } from "./rvtools-checks.ts";
 import { checkCluster } from "./rvtools-clusters.ts";
 import { removeVsanCopies, type StoredVm } from "./rvtools-copies.ts";
+import { VmJoins } from "./rvtools-joins.ts";
+import { checkRestarts } from "./rvtools-recovery.ts";
 import {
   type HostReference,
   isCellSet,
@@ -30,7 +32,9 @@ import {
   type SheetRecord,
   sheetOf,
 } from "./rvtools-sheets.ts";
+import { checkStrayRows, isTotal } from "./rvtools-strays.ts";
 import { IRRELEVANT_RVTOOLS_PARTS, noteUnmodeled } from "./rvtools-unused.ts";
+import { checkValues, respelled } from "./rvtools-values.ts";
 import {
   exclusionReasonOf,
   hasUnpairedRules,
@@ -124,7 +128,9 @@ class RvtoolsExport {
     this.#source = source;
     this.#tables = tables;
     this.#inventory = inventory;
-    const rows = this.#rows(SHEETS.vHost, "name").filter((row) => row.text("name") !== undefined);
+    const rows = this.#rows(SHEETS.vHost, "name").filter(
+      (row) => row.text("name") !== undefined && !isTotal(row, "id", "version", ...CLUSTER_KEY),
+    );
     const byIdentity = grouped(rows, (row) => keyOf(row, "name", "id", ...CLUSTER_KEY).toLowerCase());
     this.#hosts = byIdentity.map(([, [row]]) => ({ host: hostOf(row), row }));
     addNote(
@@ -151,11 +157,12 @@ class RvtoolsExport {
     ).map(([, rows]) => rows);
     const duplicates = rowsByVm.flatMap((rows) => rows.slice(1).map(nameOf));
     addNote(this.#inventory, "duplicate-vinfo-rows", duplicates);
-    const rows = rowsByVm.map(([row]) => row).filter((row) => !isTotal(row));
+    const rows = rowsByVm.map(([row]) => row).filter((row) => !isTotal(row, "power", "host", "cluster"));
     this.#addHosts(rows);
+    const joins = new VmJoins(rows);
     const details = new VmDetails(
-      this.#rows(SHEETS.vCPU),
-      this.#rows(SHEETS.vMemory),
+      joins.join(this.#rows(SHEETS.vCPU)),
+      joins.join(this.#rows(SHEETS.vMemory)),
       this.#rows(SHEETS.vDatastore),
     );
     const vms = this.#addVms(rows, details);
@@ -177,15 +184,20 @@ class RvtoolsExport {
     const vmRows = new Map(grouped(rows, hostIn));
     for (const cluster of clusters)
       checkCluster(cluster, { hostRows, vmRows, clusterRow: clusterRows.get(cluster) });
-    checkVms({
+    const checked: CheckedExport = {
       clusters,
       vms,
       details,
       hostRows,
       hostIn,
       rowsOf: (sheet) => this.#rows(sheet),
+      rowsOfVm: (sheet) => joins.join(this.#rows(sheet)),
       has: (sheet, ...columns) => this.#has(sheet, columns),
-    });
+    };
+    checkVms(checked);
+    checkRestarts(vms);
+    checkValues(this.#inventory, checked, clusterRows);
+    checkStrayRows(this.#inventory, checked, joins.unmatched);
   }
 
   #noteGaps(rows: readonly SheetRecord<"vInfo">[]): void {
@@ -211,7 +223,9 @@ class RvtoolsExport {
    * same name in one vCenter are identified by their numbers of hosts and cores, and then by their order.
    */
   #clusterRows(): Map<InventoryCluster, SheetRecord<"vCluster">> {
-    const rows = this.#rows(SHEETS.vCluster).filter((row) => row.text("name") !== undefined);
+    const rows = this.#rows(SHEETS.vCluster).filter(
+      (row) => row.text("name") !== undefined && !isTotal(row, "ha", "drs", "server"),
+    );
     const like = (row: SheetRecord<"vCluster">) =>
       this.#clustersLike([row.text("name"), row.text("datacenter"), row.text("server")]);
     const rowOf = new Map<InventoryCluster, SheetRecord<"vCluster">>();
@@ -255,7 +269,7 @@ class RvtoolsExport {
     const sheetTables = this.#tables.filter((table) => sheetOf(table) === sheet && table.header.length > 0);
     if (sheet.isDetail)
       for (const { header, markRead } of sheetTables) for (const column of header.keys()) markRead?.(column);
-    return sheetTables.flatMap((table) => rowReadersOf(table, sheet.columns, needed));
+    return sheetTables.flatMap((table) => rowReadersOf(table, sheet.columns, needed, respelled));
   }
 
   /** Returns whether the export has `sheet` with all `columns`. A sheet without a header is an empty one. */
@@ -371,12 +385,6 @@ class RvtoolsExport {
     );
     return matches.length === 1 ? matches[0] : undefined;
   }
-}
-
-/** Returns whether a row is a sum that a user has added in a spreadsheet. */
-function isTotal(row: SheetRecord<"vInfo">): boolean {
-  const isBare = !(row.text("power") ?? row.text("host") ?? row.text("cluster"));
-  return isBare && /\b((sub)?totals?|sum|summe|gesamt|ergebnis)\b/i.test(row.text("name") ?? "");
 }
 
 function keyOf<K extends string>(row: RowReader<K>, ...keys: NoInfer<K>[]): string {

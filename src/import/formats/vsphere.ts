@@ -4,6 +4,7 @@
  */
 import type { RawMap } from "../../scenario/paths.ts";
 import type { InventoryCluster, Vm } from "../inventory.ts";
+import { esxiRelease } from "./vsphere-compatibility.ts";
 
 /** The HA and DRS settings of a vSphere cluster, with the values of the vSphere API. */
 export interface ClusterConfig {
@@ -13,6 +14,8 @@ export interface ClusterConfig {
   readonly vmMonitoring?: string;
   /** The response of HA when a host has lost all paths to its VMs' disks (vSphere's APD setting). */
   readonly storageLoss?: string;
+  /** The advanced option `das.respectVmVmAntiAffinityRules`. */
+  readonly keepApart?: boolean;
   readonly admission?: boolean;
   readonly spare?: number | RawMap;
   readonly drs?: boolean;
@@ -29,10 +32,29 @@ const ISOLATION = new Map([
 export function applyClusterConfig(cluster: InventoryCluster, config: ClusterConfig): void {
   const { ha, admission, spare = 1 } = config;
   cluster.settings = clusterSettings(config);
+  cluster.keepsApartOnRestart = config.keepApart;
   const mode = manualDrsMode(config);
   cluster.whyManual = mode && `DRS is ${mode} in ${cluster.name}`;
   const level = typeof spare === "number" ? spare : Number(spare.slots ?? 0);
   cluster.failoverLevel = ha !== false && admission && level > 0 ? level : undefined;
+  applyDrsOutage(cluster);
+}
+
+/** From this release on, DRS works without vCLS (Broadcom, article 312147). */
+const WITHOUT_VCLS_RELEASE = 900;
+
+/** `cause` is a clause that says why the cluster has no running VM of vSphere Cluster Services (vCLS). */
+export function stopDrsWithoutAgents(cluster: InventoryCluster, cause: string): void {
+  // The release of vCenter decides, and it is at least that of its hosts.
+  if (cluster.hosts.some(({ version }) => (esxiRelease(version) ?? 0) >= WITHOUT_VCLS_RELEASE)) return;
+  cluster.drsOutage = `DRS does not work in ${cluster.name} while ${cause}`;
+  applyDrsOutage(cluster);
+}
+
+function applyDrsOutage(cluster: InventoryCluster): void {
+  if (cluster.drsOutage === undefined) return;
+  cluster.whyManual ??= cluster.drsOutage;
+  cluster.settings = { ...cluster.settings, rebalancing: "none" };
 }
 
 /**
@@ -59,6 +81,7 @@ export function clusterSettings(config: ClusterConfig): RawMap {
     ...(isolation && { isolation }),
     ...(/^vm(MonitoringOnly|AndAppMonitoring)$/i.test(vmMonitoring) && { monitoring: true }),
     ...(storageLoss.startsWith("restart") && { storageLoss: "restart" }),
+    ...(config.keepApart !== undefined && { keepApart: config.keepApart }),
   };
   const restarts = ha !== false && hostMonitoring !== "disabled";
   const moves = manualDrsMode(config) === undefined;

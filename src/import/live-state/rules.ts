@@ -3,6 +3,7 @@
  * gives each VM its own group.
  */
 import type { LiveSite, SiteInstance } from "../../analysis/whatif/site.ts";
+import type { Model } from "../../model/model.ts";
 import type { AffinityGroup, Rule } from "../../model/rules.ts";
 import { affinityGroupsOf } from "../affinity-groups.ts";
 import type { InventoryRule } from "../inventory.ts";
@@ -13,12 +14,15 @@ import type { ClusterDraft, SiteDraft } from "./draft.ts";
  * maintenance although the API calls them optional, but VMware does not document this.
  */
 const UNLESS_DRS_YIELDS = "DRS or an administrator breaks the rule";
+const UNLESS_HA_YIELDS =
+  'HA may break the rule, which the option das.respectVmVmAntiAffinityRules in the output of "govc object.collect" would tell';
 const UNLESS_SERVERS_SHARE =
   'its group has a max_server_per_host, as two members on one host suggest and "openstack server group show" would tell';
 
 export function addRules(draft: SiteDraft, cluster: ClusterDraft): void {
   const { platform, rules } = cluster.source;
   const isAssumed = ({ must }: InventoryRule): boolean => platform === "vsphere" && !must;
+  if (platform === "vsphere") assumeSeparateRestarts(draft, cluster);
   for (const rule of rules) {
     const instances = rule.vms.flatMap((vm) => cluster.instances.get(vm) ?? []);
     draft.addScope("rule", rule.name, { instances });
@@ -30,6 +34,25 @@ export function addRules(draft: SiteDraft, cluster: ClusterDraft): void {
     const instances = group.vms.flatMap((vm) => cluster.instances.get(vm) ?? []);
     addAffinityGroup(draft, { name: group.name, instances }, group.rules.every(isAssumed));
   }
+}
+
+/**
+ * Lets HA keep the anti-affinity rules, unless the exports give its setting. The default differs between
+ * releases (see `keepApart` in the catalog).
+ */
+function assumeSeparateRestarts(draft: SiteDraft, { source, index }: ClusterDraft): void {
+  const { recovery } = draft.model.clusters[index];
+  const hasRules = source.rules.some(({ kind }) => kind === "apart");
+  if (source.keepsApartOnRestart !== undefined || recovery.respectSeparation || !hasRules) return;
+  const clustersWith = ({ model }: LiveSite, respectSeparation: boolean): Model["clusters"] =>
+    model.clusters.with(index, { ...model.clusters[index], recovery: { ...recovery, respectSeparation } });
+  draft.model.clusters = clustersWith(draft, true);
+  draft.assumptions.push({
+    check: "rules",
+    unless: UNLESS_HA_YIELDS,
+    hasRemedy: true,
+    lift: (site) => ({ ...site, model: { ...site.model, clusters: clustersWith(site, false) } }),
+  });
 }
 
 /** Adds what the estate does not say about a VM-host rule: its name and its priorities. */
@@ -50,7 +73,7 @@ function describeHostRule(
 
 function addAntiAffinity(
   { model, assumptions }: SiteDraft,
-  { hosts, index: cluster }: ClusterDraft,
+  { source, hosts, index: cluster }: ClusterDraft,
   { name, must, byZone, domainOf, selectsOwnPod, mostPerHost, isLimitUnknown }: InventoryRule,
   instances: readonly number[],
   isAssumed: boolean,
@@ -78,8 +101,11 @@ function addAntiAffinity(
     const rules = site.model.rules.map((other) => (other === rule ? { ...rule, must: false } : other));
     return { ...site, model: { ...site.model, rules } };
   };
-  if (isAssumed) assumptions.push({ check: "rules", unless: UNLESS_DRS_YIELDS, lift });
-  if (isLimitUnknown) assumptions.push({ check: "rules", unless: UNLESS_SERVERS_SHARE, lift });
+  // If HA is known to keep the rule, only a drain remains in doubt.
+  const mustUnblock = source.keepsApartOnRestart;
+  if (isAssumed) assumptions.push({ check: "rules", unless: UNLESS_DRS_YIELDS, lift, mustUnblock });
+  if (isLimitUnknown)
+    assumptions.push({ check: "rules", unless: UNLESS_SERVERS_SHARE, lift, hasRemedy: true });
 }
 
 function addAffinityGroup({ model, assumptions }: SiteDraft, group: AffinityGroup, isAssumed: boolean): void {

@@ -8,7 +8,7 @@ type WithNotes = Pick<Inventory, "notes">;
 interface NoteOptions extends NoteScope {
   /** Prints an assumption as a warning, because the exports give a reason to doubt it. */
   readonly isWarning?: boolean;
-  /** Marks a constraint that is only preferred. It cannot block a drain, unlike the required form. */
+  /** Marks a case that cannot change a verdict of `whatif`, such as a constraint that is only preferred. */
   readonly isPreference?: boolean;
   /** Overrides the noun of the note's definition, for definitions that apply to several kinds of objects. */
   readonly noun?: string;

@@ -1,5 +1,5 @@
 /** Defines the notes on hosts, VMs and placement rules, on any platform. */
-import type { NoteDefinitions } from "./definition.ts";
+import type { NoteDefinition, NoteDefinitions } from "./definition.ts";
 
 /**
  * Returns the remedy for missing sizes. `source` is the sheet or command that provides them, if the format
@@ -9,7 +9,19 @@ function sizeRemedy(source: string | undefined): string | null {
   return source === undefined ? null : `Add ${source}.`;
 }
 
+const UNKNOWN_VALUES = {
+  kind: "check",
+  affects: ["estimate", "sizing", "drain"],
+  text: (subject, { field, value, known }: Record<"field" | "value" | "known", string>) =>
+    `The value "${value}" in "${field}" of ${subject} is none of those that quorate understands (${known}).`,
+  remedy: "Export again, or replace the value.",
+} satisfies Omit<NoteDefinition, "objects">;
+
 export const MACHINE_NOTES = {
+  "unknown-vm-values": { ...UNKNOWN_VALUES, objects: "VM" },
+  "unknown-host-values": { ...UNKNOWN_VALUES, objects: "host" },
+  "unknown-cluster-values": { ...UNKNOWN_VALUES, objects: "cluster" },
+  "unknown-rule-values": { ...UNKNOWN_VALUES, objects: "rule" },
   "clusters-without-hosts": {
     gapName: "excluded-cluster-list-none",
     kind: "check",

@@ -110,6 +110,14 @@ export const VSPHERE_NOTES = {
     text: (subject) => `Ignored ${subject} in the vInfo sheet.`,
     remedy: null,
   },
+  "unmatched-rows": {
+    kind: "check",
+    objects: "other",
+    affects: ["estimate", "sizing"],
+    isListedLate: true,
+    text: (subject) => `Ignored the rows of ${subject} that vInfo or vHost does not list.`,
+    remedy: "Export all sheets together, and do not filter them.",
+  },
   "no-running-vms": {
     gapName: "vinfo-sheet-lists-no",
     kind: "check",

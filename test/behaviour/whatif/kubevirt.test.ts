@@ -435,7 +435,7 @@ describe("a VM whose anti-affinity by zone selects its own labels", () => {
   });
 
   test("cannot migrate within its zone, but can restart there", async () => {
-    expectAnswer(await ask(inZones("a", "a", "b")), "unsafe", "also counts its own pod");
+    expectAnswer(await ask(inZones("a", "a", "b")), "unsafe", "its own pod's anti-affinity");
     const { findings } = await ask(inZones("a", "a", "b"), { fail: ["kv-1"] });
     expect(findings.map(({ kind }) => kind)).toEqual(["interrupted"]);
   });
@@ -473,4 +473,8 @@ test.each([
 ])("an import reports %s as a check that only whatif applies", async (_, parts, topic) => {
   const text = (await imported(exported(parts))).at("gaps.unsimulated-checks.text");
   expect(text).toEqual(topic && expect.stringContaining(`restarting: ${topic}.`));
+});
+
+test.each(["runStrategy", "evictionStrategy"])("an unknown %s makes a drain unknown", async (field) => {
+  expect((await ask({ app: { [field]: "Later" } })).unknowns.join()).toContain(`"Later" in "${field}"`);
 });

@@ -265,3 +265,10 @@ test("a slow response is a long outage, and the answer states the assumed respon
   expect(findings).toMatchObject([{ subject: "app", text: expect.stringContaining("is 1 h, or over 8 h") }]);
   expect(findings[0].down_max_s).toBeGreaterThan(6 * 3600);
 });
+
+test.each([
+  ["State", { hosts: [{}, { State: "degraded" }, {}] }],
+  ["Policy", { servers: [server("a", 1), server("b", 2)], ...group("rack-anti-affinity", ["a", "b"]) }],
+])("an unknown %s makes a drain unknown", async (field, parts) => {
+  expectAnswer(await ask(parts), "unknown", `in "${field}"`);
+});

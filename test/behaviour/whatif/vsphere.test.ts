@@ -349,7 +349,7 @@ describe("a check without its input", () => {
   });
 
   test("does not exist in a complete export", async () => {
-    const parts = { ...COMPLETE, vUSB: [{ VM: "other", Connected: "True" }] };
+    const parts = { ...COMPLETE, vUSB: [{ VM: "other", Powerstate: "poweredOff", Connected: "True" }] };
     expectAnswer(await ask(parts, strict, govc), "safe");
   });
 

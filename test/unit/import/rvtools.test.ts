@@ -169,6 +169,7 @@ describe("an irregular export still yields a scenario, with a note where needed,
     const { checks, model } = await imported(asWorkbook({ ...SHEETS, vHost }));
     expect(checks).toEqual([
       expect.stringMatching(/^The hosts of 72 VMs .* are missing from the vHost sheet, .*by cluster\.$/),
+      expect.stringMatching(/^Ignored the rows of 8 hosts /),
     ]);
     expect(model.clusters.map(({ hosts, instances }) => [hosts.length, instances.length])).toEqual([
       [6, 58],

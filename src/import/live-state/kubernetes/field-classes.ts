@@ -3,6 +3,7 @@
  * compares the table with the API's published types. Lists of fields are separated by spaces.
  */
 import type { JsonFields } from "../../../text/json/values.ts";
+import { TAINT_EFFECTS } from "../../formats/kubernetes-taints.ts";
 
 /** A field that makes a verdict unknown if it is set. */
 export interface UndecidedField {
@@ -111,7 +112,19 @@ export const KUBERNETES_FIELDS: Readonly<Record<string, TypeFields>> = {
       ]),
     ),
   },
-  Toleration: { simulated: "effect key operator tolerationSeconds value" },
+  Toleration: {
+    simulated: "key tolerationSeconds value",
+    undecided: {
+      effect: {
+        messageSuffix: "has a toleration with an unknown effect",
+        applies: (effect) => !TAINT_EFFECTS.includes(String(effect)),
+      },
+      operator: {
+        messageSuffix: "has a toleration with another operator than Equal or Exists",
+        applies: (operator) => operator !== "Equal" && operator !== "Exists",
+      },
+    },
+  },
   Affinity: {
     nested: { nodeAffinity: "NodeAffinity", podAffinity: "PodAffinity", podAntiAffinity: "PodAntiAffinity" },
   },

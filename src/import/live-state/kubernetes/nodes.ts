@@ -3,6 +3,7 @@
 import { POD_SLOT } from "../../../analysis/whatif/site.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import { grouped } from "../../../text/format/grouped.ts";
+import { TAINT_EFFECTS } from "../../formats/kubernetes-taints.ts";
 import { labelsOfNode } from "../../formats/workloads/eligible-nodes.ts";
 import { imageOf, keyOf } from "../../formats/workloads/objects.ts";
 import { controllerOf, hasFinished, isPodOfVm } from "../../formats/workloads/pods.ts";
@@ -46,6 +47,12 @@ export function addNodes(cluster: LiveCluster): void {
     };
     addTarget(cluster, node, host);
     checkUnmodeled(cluster, host, own, modeled);
+    for (const { key } of node.taints.filter(({ effect }) => !TAINT_EFFECTS.includes(effect)))
+      draft.gaps.push({
+        text: `The taint ${key} of ${node.name} has an unknown effect.`,
+        check: "fields",
+        hosts: [...cluster.nodes.values()],
+      });
   }
 }
 

@@ -36,7 +36,7 @@ export function requiredWebhooks(read: ObjectReader, resource: keyof typeof SPEL
       const usualPolicy = apiVersion?.endsWith("beta1") ? "Ignore" : "Fail";
       return webhooks
         .filter(
-          ({ failurePolicy, rules }) => (failurePolicy ?? usualPolicy) === "Fail" && rules.some(isCalled),
+          ({ failurePolicy, rules }) => (failurePolicy ?? usualPolicy) !== "Ignore" && rules.some(isCalled),
         )
         .map((webhook) => ({ ...webhook, metadata }));
     });

@@ -1,0 +1,55 @@
+/** Joins the rows of the other sheets of an RVTools export to the VMs in vInfo. */
+import { grouped } from "../../text/format/grouped.ts";
+import type { RowReader } from "../files/table.ts";
+import { narrowCandidates } from "./narrowed.ts";
+import type { SheetRecord, VmColumn } from "./rvtools-sheets.ts";
+
+type VmRow = SheetRecord<"vInfo">;
+export type RowOfVm = Pick<RowReader<VmColumn>, "text">;
+export type RowsOfVm<R> = (vm: VmRow) => readonly R[];
+
+const WHERE = ["datacenter", "cluster", "host"] as const;
+
+/** Returns whether the ID and the vCenter of `row` are those of `vm`, as far as both rows state them. */
+function agrees(row: RowOfVm, vm: VmRow): boolean {
+  return (["id", "server"] as const).every((key) => {
+    const [own, other] = [row.text(key), vm.text(key)];
+    return own === undefined || other === undefined || own === other;
+  });
+}
+
+export class VmJoins {
+  /** The rows that have matched no VM so far. */
+  readonly unmatched = new Set<RowOfVm>();
+  readonly #byId: ReadonlyMap<string | undefined, readonly VmRow[]>;
+  readonly #byName: ReadonlyMap<string | undefined, readonly VmRow[]>;
+
+  constructor(vms: readonly VmRow[]) {
+    this.#byId = new Map(grouped(vms, (vm) => vm.text("id")));
+    this.#byName = new Map(grouped(vms, (vm) => vm.text("name")));
+  }
+
+  /** Returns a function that gives a VM's rows among `rows`. */
+  join<R extends RowOfVm>(rows: readonly R[]): RowsOfVm<R> {
+    const matches = rows.flatMap((row) => {
+      const vms = this.#vmsOf(row);
+      if (vms.length === 0) this.unmatched.add(row);
+      return vms.map((vm) => ({ vm, row }));
+    });
+    const byVm = new Map(grouped(matches, ({ vm }) => vm));
+    return (vm) => byVm.get(vm)?.map(({ row }) => row) ?? [];
+  }
+
+  /**
+   * Finds the VM of a row by its ID, and otherwise by its name. Both can recur, as in several vCenters. If
+   * the other columns do not decide either, the row counts for every candidate.
+   */
+  #vmsOf(row: RowOfVm): readonly VmRow[] {
+    const withId = row.text("id") === undefined ? undefined : this.#byId.get(row.text("id"));
+    const candidates = withId ?? this.#byName.get(row.text("name")) ?? [];
+    return narrowCandidates(
+      candidates.filter((vm) => agrees(row, vm)),
+      (["name", ...WHERE] as const).map((key) => (vm) => vm.text(key) === row.text(key)),
+    );
+  }
+}

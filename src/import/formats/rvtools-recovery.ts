@@ -1,0 +1,27 @@
+/** Finds the signs in vInfo that HA or DRS would not act now, although the cluster has them enabled. */
+import type { InventoryCluster } from "../inventory.ts";
+import { addFact } from "../restrictions.ts";
+import { isCellSet, type SheetRecord } from "./rvtools-sheets.ts";
+import { isClusterAgent, isPoweredOn, type RvtoolsVm } from "./rvtools-vms.ts";
+import { stopDrsWithoutAgents } from "./vsphere.ts";
+
+export function checkRestarts(vms: readonly RvtoolsVm[]): void {
+  for (const { row, vm, cluster } of vms) {
+    // The answer already says that responders restart a VM for which HA is turned off.
+    const expectsHa = cluster.settings.recovery !== "people" && vm.settings.recovery === undefined;
+    if (expectsHa && !cluster.isStandalone && !isCellSet(row.text("isProtected") ?? "true"))
+      addFact(vm, "automation", "not restarted", "stays down, because HA does not protect it now");
+    if (isCellSet(row.text("isFailingOver"))) addFact(vm, "vm-state", "doubt", "is being failed over by HA");
+    if (isCellSet(row.text("entersSetup")))
+      addFact(vm, "vm-state", "restart doubt", "enters the BIOS setup at its next start, and may wait there");
+  }
+}
+
+/**
+ * Records that DRS has stopped if all vCLS VMs among `rows` are off (Broadcom, article 317709). Their absence
+ * proves nothing, because many users may not see them.
+ */
+export function checkClusterAgents(cluster: InventoryCluster, rows: readonly SheetRecord<"vInfo">[]): void {
+  const agents = rows.filter(isClusterAgent);
+  if (agents.length > 0 && !agents.some(isPoweredOn)) stopDrsWithoutAgents(cluster, "its vCLS VMs are off");
+}

@@ -1,0 +1,64 @@
+/** Recognizes the rows of an RVTools export that belong to no VM or host. */
+import { grouped } from "../../text/format/grouped.ts";
+import { nameList } from "../../text/format/name-list.ts";
+import { forDisplay, type RowReader } from "../files/table.ts";
+import type { Inventory } from "../inventory.ts";
+import { addNote } from "../notes/add.ts";
+import type { CheckedExport } from "./rvtools-checks.ts";
+import type { RowOfVm } from "./rvtools-joins.ts";
+import { SHEETS } from "./rvtools-sheets.ts";
+import { isPoweredOn } from "./rvtools-vms.ts";
+
+const NAMES_MAX = 3;
+
+/** Returns whether a row is a sum that a user has added. Such a row has none of the columns `marks`. */
+export function isTotal<K extends string>(row: Pick<RowReader<K | "name">, "text">, ...marks: K[]): boolean {
+  const isBare = marks.every((key) => row.text(key) === undefined);
+  return isBare && /\b((sub)?totals?|sum|summe|gesamt|ergebnis)\b/i.test(row.text("name") ?? "");
+}
+
+/** Reports the `unmatched` rows of VMs, and the rows of networks whose host is not listed. */
+export function checkStrayRows(
+  inventory: Inventory,
+  { clusters, hostIn, rowsOf }: CheckedExport,
+  unmatched: Iterable<RowOfVm>,
+): void {
+  const ofVms = [...unmatched].filter((row) => row.text("name") && !isTotal(row, "power", "host", "cluster"));
+  const ofHosts = [...rowsOf(SHEETS.vNIC), ...rowsOf(SHEETS.vPort)].filter((row) => !hostIn(row));
+  const distinct = (names: readonly (string | undefined)[]): string[] => [
+    ...new Set(names.flatMap((name) => name ?? [])),
+  ];
+  const note = (noun: string, names: readonly (string | undefined)[]): void =>
+    addNote(
+      inventory,
+      "unmatched-rows",
+      distinct(names).map((name) => ({ name })),
+      { noun },
+    );
+  note(
+    "VM",
+    ofVms.map((row) => row.text("name")),
+  );
+  note(
+    "host",
+    ofHosts.map((row) => row.text("host")),
+  );
+  // A running VM is either missing from vInfo, or is listed there under another name without these devices.
+  for (const [host, rows] of grouped(ofVms.filter(isPoweredOn), hostIn))
+    for (const { name, hosts, facts } of clusters) {
+      const own = host
+        ? rows.filter(() => hosts.includes(host))
+        : rows.filter((row) => (row.text("cluster") ?? name) === name);
+      if (own.length === 0) continue;
+      const names = nameList(
+        distinct(own.map((row) => row.text("name"))).map(forDisplay),
+        NAMES_MAX,
+        " and ",
+      );
+      facts.doubts.push({
+        check: "inventory",
+        text: `Other sheets have rows for ${names}, but vInfo has no VM with that name or ID.`,
+        hosts: host && [host],
+      });
+    }
+}
