@@ -41,7 +41,8 @@ const SINGLETON = anyOf(
 /** Matches the clients, proxies and tools that are named after the software that they serve. */
 const CLIENT_OR_TOOL = anyOf(`
   operator exporter agent injector adapter proxy haproxy router pooler pgbouncer pgpool client cli ui admin dashboards?
-  mongo-express commander csi api web frontend gateway rest consumer producer collector query guard`);
+  mongo-express commander csi api web frontend gateway rest consumer producer collector query guard
+  reloader sidecar watcher`);
 
 /**
  * The default client ports of stores. Ports that web servers also use, such as 8080 and 9000, are left out.

@@ -39,7 +39,7 @@ export function register(program: Command): void {
     .addOption(
       new Option(
         "--roll <selection>",
-        "reboot these one after another: names, a wildcard, a location or a label selector (repeatable)",
+        "reboot these one after another: names, a wildcard, a location, a cluster or a label selector (repeatable)",
       )
         .argParser(collect)
         .conflicts(["drain", "reboot", "fail"]),

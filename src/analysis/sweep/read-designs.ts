@@ -14,6 +14,9 @@ import { inScenarioCase } from "./heading-paths.ts";
 import { keyOfRaw, type Parameter } from "./parameter.ts";
 import { parsePathText, parseValue } from "./parse-parameters.ts";
 
+/** Matches a number or a range with a comma, which can also be a separator of thousands, as in 1,500. */
+const DECIMAL_COMMA = /^[+-]?(\d[\w.%]*\.\.)?\d[\d.]*,\d/;
+
 export interface DesignTable {
   readonly parameters: readonly Parameter[];
   readonly points: readonly DesignPoint[];
@@ -63,6 +66,12 @@ export function readDesigns(text: string, file: string, raw: unknown): DesignTab
   const points = rows.map(({ cells, offsets, line }) => {
     if (cells.length < names.length)
       throw refusal(offsets[0], `this row has ${cells.length} of ${names.length} cells; complete it`);
+    const withComma = cells.findIndex((cell) => DECIMAL_COMMA.test(cell.trim()));
+    if (withComma >= 0)
+      throw refusal(
+        offsets[withComma],
+        `${JSON.stringify(cells[withComma].trim().slice(0, 40))} has a decimal comma; write a decimal point, and no thousands separators`,
+      );
     const point = names.map((name, i) =>
       cells[i].trim() === "" ? undefined : at(offsets[i], () => parseValue(name, 1, cells[i].trim())),
     );

@@ -22,9 +22,10 @@ function spellingsOf(name: string): string[] {
 }
 
 function namesOf(instance: SiteInstance): string[] {
-  const { name, workload } = instance;
+  const { name, workload, partOf } = instance;
   if (workload === undefined) return spellingsOf(name);
-  return [name, ...spellingsOf(workloadNameOf(instance)), `${workload.kind}/${workload.name}`];
+  const own = [name, ...spellingsOf(workloadNameOf(instance)), `${workload.kind}/${workload.name}`];
+  return partOf === undefined ? own : [...own, ...spellingsOf(partOf)];
 }
 
 /**
@@ -148,7 +149,14 @@ export function sufficientAcceptance(
   const harms = harmsLeftBy(current, outcomes);
   if (!harms.every(isAcceptable)) return undefined;
   const lasting = harms.filter(({ down_max_s }) => typeof down_max_s !== "number");
-  const ignore = patternsFor(lasting);
+  const doubted = outcomes
+    .flatMap((outcome) => current.apply(outcome).gaps)
+    .flatMap(({ harm, instances = [] }) => (harm ? [] : instances))
+    .flatMap((each) => site.instances[each] ?? []);
+  const ignore = patternsFor([
+    ...lasting.map(({ subject, workload = subject }) => workload),
+    ...doubted.map(workloadNameOf),
+  ]);
   if (ignore.length > SUGGESTED_PATTERNS_MAX) return undefined;
   const ignored = new Acceptance(site, { ...given, ignore: [...(given.ignore ?? []), ...ignore] });
   const longest = harmsLeftBy(ignored, outcomes).reduce(
@@ -173,8 +181,8 @@ function harmsLeftBy(acceptance: Acceptance, outcomes: readonly Outcome[]): What
     ]);
 }
 
-function patternsFor(findings: readonly WhatIfFinding[]): string[] {
-  const names = [...new Set(findings.map(({ subject, workload = subject }) => workload))];
+function patternsFor(subjects: readonly string[]): string[] {
+  const names = [...new Set(subjects)];
   return names.length <= SUGGESTED_NAMES_MAX ? names : [...new Set(names.map((name) => name.split("/")[0]))];
 }
 

@@ -165,8 +165,10 @@ export interface WhatIfAnswer extends WhatIfContext {
   readonly reboots?: readonly string[];
   /** The steps of a roll. The other fields of the answer then combine all steps. */
   readonly roll?: WhatIfRoll;
-  /** The options that would make an unsafe verdict safe, if added to those of the question. */
+  /** The options that would make the verdict safe, if added to those of the question. */
   readonly safe_with?: WhatIfAcceptance;
+  /** If no options would, the exports on which the `unknowns` depend, as sentences. */
+  readonly next_steps?: readonly string[];
 }
 
 /**

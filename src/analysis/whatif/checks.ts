@@ -2,12 +2,13 @@
  * Reports which of a platform's checks, such as CPU compatibility, a question has passed, failed or left
  * undecided.
  */
+import { CHECK_TABLES } from "../../catalog/checks/index.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
 import { UNSAFE_KINDS, type WhatIfCheck } from "./answer.ts";
 import type { Outcome } from "./combine.ts";
 import { drainedBy, type WhatIfQuestion } from "./probe.ts";
-import type { LiveSite, SiteClusterFacts } from "./site.ts";
+import type { LiveSite, SiteClusterFacts, SiteGap } from "./site.ts";
 
 /**
  * The clusters that a set of questions involves, and whether any of the questions includes a drain. Together
@@ -73,4 +74,15 @@ export function uncheckedRefusalSentences({ clusters }: CheckScope): string[] {
   return [...new Set(clusters.map(({ table }) => table))].map(
     ({ title, unseen }) => `On ${title}, no export that quorate reads shows ${joined(unseen, "or")}.`,
   );
+}
+
+/** Names the input of each check that `gaps` leave undecided, unless their own sentences give the remedy. */
+export function nextStepsOf({ clusters }: CheckScope, gaps: readonly SiteGap[]): string[] {
+  const open = new Set(gaps.flatMap(({ hasRemedy, check = "inventory" }) => (hasRemedy ? [] : check)));
+  const tables = [...new Set([...clusters.map(({ table }) => table), ...Object.values(CHECK_TABLES)])];
+  return [...open].flatMap((name) => {
+    // The gap can belong to a platform above or below the one that the question names.
+    const { topic, input } = tables.find(({ checks }) => name in checks)?.checks[name] ?? {};
+    return topic === undefined ? [] : `The check of ${topic} needs ${input}.`;
+  });
 }

@@ -33,7 +33,7 @@ export function combinedOutcome(question: WhatIfQuestion, outcomes: readonly See
     ),
     findings: combinedFindings(outcomes),
     workloads: combinedWorkloads(outcomes),
-    gaps: [...new Map(outcomes.flatMap(({ gaps }) => gaps.map((gap) => [gap.text, gap]))).values()],
+    gaps: combinedGaps(outcomes),
     seeds: outcomes.length,
     seconds: medianOf(outcomes.map(({ seconds }) => seconds).sort((a, b) => a - b)),
   };
@@ -45,7 +45,9 @@ export function verdictOf(findings: readonly WhatIfFinding[], unknowns: readonly
 }
 
 /** Returns a key that is equal for findings that make the same statement, even if their figures differ. */
-export function findingKey({ kind, subject, workload, checks = [] }: WhatIfFinding): string {
+export function findingKey({ kind, subject, text, workload, down_s, checks = [] }: WhatIfFinding): string {
+  // One subject can have several remarks of one check, whose wording does not depend on the seed.
+  if (kind === "noted" && workload === undefined && down_s === undefined && checks.length > 0) return text;
   // The checks distinguish several remarks about one VM. They are left out for a harm to a VM, whose reason
   // can differ between seeds.
   return `${kind} ${workload ?? subject} ${kind === "noted" || workload ? checks : ""}`;
@@ -74,6 +76,15 @@ function combinedDrain(name: string, drains: readonly SeedDrain[]): WhatIfAnswer
  */
 function lengthOf({ down_s }: WhatIfFinding): number {
   return down_s ?? Number.MAX_VALUE;
+}
+
+/** Keeps one gap for each sentence, which is that with the longest harm. */
+function combinedGaps(outcomes: readonly SeedOutcome[]): SiteGap[] {
+  const harmOf = ({ harm }: SiteGap): number => (harm ? lengthOf(harm) : 0);
+  return grouped(
+    outcomes.flatMap(({ gaps }) => gaps),
+    ({ text }) => text,
+  ).map(([, same]) => same.reduce((a, b) => (harmOf(a) > harmOf(b) ? a : b)));
 }
 
 /** Keeps one finding for each kind and subject, or for each kind and workload. */

@@ -26,6 +26,7 @@ import {
 import { brokenHostFindings, remarkFindings, waitingReplicaFindings } from "./remarks.ts";
 import { exceededReserves } from "./reserves.ts";
 import type { LiveSite, SiteGap, SiteTarget, SiteWorkload } from "./site.ts";
+import { slowStartGaps } from "./slow-starts.ts";
 
 /**
  * The `drains` happen one after another. The `reboots` are then drained and switched off together. The
@@ -197,10 +198,12 @@ export class SiteProbe {
     const reserves = exceededReserves(this.#site, lost);
     const touched = { drains: targets, failures: question.failures };
     const relevant = relevantGaps(probe, [...this.#site.gaps, ...doubts], touched, new Set(residents));
+    const harms = harmFindings(probe, new Set(residents));
     const gaps = [
       ...relevant.filter(({ isRemark }) => !isRemark),
       ...reserves.gaps,
       ...haChoiceGaps(probe),
+      ...slowStartGaps(probe, harms),
       ...sharedCapacityGaps(probe, freeBefore),
       ...datastoreGaps(question.failures),
     ];
@@ -212,7 +215,7 @@ export class SiteProbe {
       findings: [
         ...[...drains.values()].flatMap(({ findings }) => findings),
         ...reserves.findings,
-        ...harmFindings(probe, new Set(residents)),
+        ...harms,
         ...harmsOfDatastores(probe, question.failures),
         ...exposed,
         ...exposedMeanwhile.filter(({ subject }) => !exposed.some((other) => other.subject === subject)),

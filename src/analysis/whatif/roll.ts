@@ -10,7 +10,7 @@ import { contextOf, unknownsOf } from "./context.ts";
 import { outcomesOf, SEED, seedCountFor } from "./outcomes.ts";
 import { SiteProbe, type WhatIfQuestion } from "./probe.ts";
 import type { LiveSite, SiteTarget } from "./site.ts";
-import { type AnswerOptions, answerOf, safeWithSuggestionFor, VERDICT_SEVERITY } from "./whatif.ts";
+import { type AnswerOptions, answerOf, suggestionsFor, VERDICT_SEVERITY } from "./whatif.ts";
 
 /**
  * Every step size up to this number of machines is tested. Above it, each tested size is 25 % larger than the
@@ -99,7 +99,7 @@ export function simulateRoll(
       duration_s: total < Infinity ? total : null,
     },
     ...contextOf(site, questions, outcomes, acceptance.warnings),
-    ...(verdict === "unsafe" && safeWithSuggestionFor(site, questions, raw, options)),
+    ...(verdict !== "safe" && suggestionsFor(site, questions, raw, options)),
   };
 }
 

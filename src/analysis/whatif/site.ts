@@ -81,6 +81,10 @@ export interface SiteInstance {
    * phase Pending, so that no budget protects it.
    */
   readonly state?: "unready" | "unstarted" | "pending";
+  /** The seconds that the pod took from its scheduling until it was ready. */
+  readonly observedStart?: number;
+  /** The name of the service that stands for the pod's workload and others, such as Rook's OSDs. */
+  readonly partOf?: string;
   /** What a deletion of the pod erases: the data of a database, cache or broker, or some other emptyDir. */
   readonly emptyDir?: "store" | "other";
   /** Why the VM cannot be live-migrated. */
@@ -118,6 +122,8 @@ export interface SiteHost {
 /** What `whatif` knows about a cluster beyond its model. */
 export interface SiteClusterFacts {
   readonly table: CheckTable;
+  /** The exported name of a cluster of hypervisors. */
+  readonly name?: string;
   /** The checks for which the exports lack the input. */
   readonly missingInputs: ReadonlySet<string>;
   /**

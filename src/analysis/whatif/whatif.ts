@@ -7,6 +7,7 @@ import {
   type WhatIfTable,
   type WhatIfVerdict,
 } from "./answer.ts";
+import { checkScopeOf, nextStepsOf } from "./checks.ts";
 import { type Outcome, verdictOf } from "./combine.ts";
 import { contextOf, unknownsOf } from "./context.ts";
 import { type OnProgress, type Outcomes, outcomesOf, seedCountFor } from "./outcomes.ts";
@@ -35,7 +36,7 @@ export function answerQuestion(
   return {
     ...answer,
     ...contextOf(site, [question], [outcome], acceptance.warnings),
-    ...(answer.verdict === "unsafe" && safeWithSuggestionFor(site, [question], outcomes, options)),
+    ...(answer.verdict !== "safe" && suggestionsFor(site, [question], outcomes, options)),
   };
 }
 
@@ -99,8 +100,23 @@ export function answerOf(
   };
 }
 
+/** Returns the fields `safe_with` and `next_steps`, as far as they apply. */
+export function suggestionsFor(
+  site: LiveSite,
+  questions: readonly WhatIfQuestion[],
+  outcomes: Outcomes,
+  options: AnswerOptions,
+): Pick<WhatIfAnswer, "safe_with" | "next_steps"> {
+  const flags = safeWithSuggestionFor(site, questions, outcomes, options);
+  if (flags.safe_with) return flags;
+  const acceptance = new Acceptance(site, options);
+  const gaps = outcomes.actual.flatMap((outcome) => acceptance.apply(outcome).gaps);
+  const next_steps = nextStepsOf(checkScopeOf(site, questions), gaps);
+  return next_steps.length > 0 ? { next_steps } : {};
+}
+
 /** Returns the field `safe_with`, if further options would make all `questions` safe. */
-export function safeWithSuggestionFor(
+function safeWithSuggestionFor(
   site: LiveSite,
   questions: readonly WhatIfQuestion[],
   { actual, forced }: Outcomes,

@@ -37,6 +37,7 @@ export function addHypervisors(draft: SiteDraft, written: WrittenCluster, names:
   addStoppedServers(draft, cluster);
   draft.clusters[cluster.index] = {
     table: CHECK_TABLES[source.platform],
+    name: source.name,
     missingInputs: missingInputsOf(source),
     // The estate already lists the VMs of the other platforms in the order of DRS or HA.
     isOrderUnknown: platformDefaultsOf(source.platform).overcommit.memory < Infinity,

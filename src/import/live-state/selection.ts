@@ -1,4 +1,7 @@
-/** Finds the nodes and hosts of a roll by their names, by wildcards, by a location or by their labels. */
+/**
+ * Finds the nodes and hosts of a roll by their names, by wildcards, by a location or cluster, or by their
+ * labels.
+ */
 import type { LiveSite, SiteTarget } from "../../analysis/whatif/site.ts";
 import { NODE_PREFIX, targetNamed, targetsMatchingName } from "../../analysis/whatif/targets.ts";
 import { matchesWildcard } from "../../text/wildcard.ts";
@@ -19,6 +22,8 @@ export function selectedMachines(site: LiveSite, selections: readonly string[]):
   const machines = sortByName(site.targets.filter(isMachine), ({ name }) => name);
   const selected = selections.flatMap((selection) => {
     if (targetsMatchingName(site, selection).length > 0) return named(site, machines, selection);
+    const members = ofCluster(site, machines, selection);
+    if (members.length > 0) return members;
     if (SELECTOR_SIGN.test(selection)) return labeled(machines, selection);
     return selection
       .split(/[\s,]+/)
@@ -48,16 +53,35 @@ function named(site: LiveSite, machines: readonly SiteTarget[], word: string): S
         : among.filter(({ aliases }) => aliases.some((alias) => matchesWildcard(pattern, alias)));
     return orRefused(found, `no node or host matches ${JSON.stringify(word)}`);
   }
-  const isLabel =
-    targetsMatchingName(site, word).length === 0 &&
-    machines.some(({ labels = {} }) => Object.hasOwn(labels, word));
-  if (isLabel) return labeled(machines, word);
+  if (targetsMatchingName(site, word).length === 0) {
+    const members = ofCluster(site, machines, word);
+    if (members.length > 0) return members;
+    if (machines.some(({ labels = {} }) => Object.hasOwn(labels, word))) return labeled(machines, word);
+  }
   const { name, kind, hosts } = targetNamed(site, word);
   const inside = new Set(hosts);
   return orRefused(
     machines.filter((machine) => inside.has(machine.hosts[0])),
     `the ${kind} ${name} holds no nodes or hosts`,
   );
+}
+
+/**
+ * Returns the hosts of the cluster `name`, if there is one. Throws a UsageError if several have that name.
+ */
+function ofCluster(
+  { model, clusters }: LiveSite,
+  machines: readonly SiteTarget[],
+  name: string,
+): SiteTarget[] {
+  const found = [...clusters.keys()].filter(
+    (index) => clusters[index].name?.toLowerCase() === name.toLowerCase(),
+  );
+  if (found.length > 1)
+    throw new UsageError(
+      `${found.length} clusters are called ${JSON.stringify(name)}; give the hosts by name or with a wildcard`,
+    );
+  return machines.filter(({ hosts }) => model.hosts[hosts[0]].cluster === found[0]);
 }
 
 function labeled(machines: readonly SiteTarget[], selector: string): SiteTarget[] {

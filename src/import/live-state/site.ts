@@ -7,7 +7,7 @@ import type { LiveSite, SiteAssumption, SiteGap } from "../../analysis/whatif/si
 import type { LiveApplications } from "../formats/workloads/convert.ts";
 import { compileEstate, readInventory } from "../import.ts";
 import type { Note } from "../inventory.ts";
-import { printedText } from "../notes/wording.ts";
+import { printedText, remedyOf } from "../notes/wording.ts";
 import { type EstateLayout, writeEstate } from "../write/estate.ts";
 import { type ClusterDraft, SiteDraft } from "./draft.ts";
 import { addHypervisors } from "./hypervisors.ts";
@@ -71,10 +71,12 @@ function gapsOf(draft: SiteDraft, note: Note): SiteGap[] {
   const { check } = note.definition;
   const describe = (subject: string): string =>
     (note.kind === "left out" ? "Not simulated: " : "") + printedText(note, subject);
-  if (note.names.length === 0) return [{ text: describe(""), check }];
+  const hasRemedy = !note.definition.isRemedyUnprinted && remedyOf(note) !== null;
+  if (note.names.length === 0) return [{ text: describe(""), check, hasRemedy }];
   return note.names.map((name) => ({
     text: describe(note.noun === undefined ? ` ${name}` : `the ${note.noun} ${name}`),
     check,
+    hasRemedy,
     ...draft.scopeOf(note.definition.objects, name),
   }));
 }

@@ -9,7 +9,7 @@ import {
 import { formatDuration } from "../../text/format/format.ts";
 import { shellWord } from "../../text/shell-word.ts";
 import { DAY, MINUTE } from "../../text/units.ts";
-import { type Blocks, code, quiet, text, warn } from "../document/document.ts";
+import { type Blocks, code, list, quiet, text, warn } from "../document/document.ts";
 
 export interface WhatIfViewOptions {
   /** If true, no list is cut to fit one screen. */
@@ -44,8 +44,12 @@ export function findingLine({
     : prefix + text;
 }
 
-/** Gives the flags that would make the verdict safe. */
-export function suggestionView({ safe_with, findings }: WhatIfAnswer): Blocks {
+/** Gives the flags that would make the verdict safe, or else the exports that could settle the unknowns. */
+export function suggestionView({ safe_with, next_steps, findings }: WhatIfAnswer): Blocks {
+  if (next_steps) {
+    const advice = "Export these again in full, and check by hand what then stays unknown:";
+    return [text(advice), list(next_steps)];
+  }
   const losesData = findings.some((finding) => finding.kind === "erased" && isUnsafe(finding));
   const what = losesData ? "this and the loss of data" : "this";
   return (

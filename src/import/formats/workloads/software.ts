@@ -50,8 +50,12 @@ export function softwareOf(workload: WorkloadManifest, services: readonly Servic
   const stores = running.filter((container) => startsStore(container) || storePortOf(container));
   if (stores.length === 0 && (named === "store" || servedStorePortOf(workload, services)))
     stores.push(...workload.spec.template.spec.containers.slice(0, 1));
+  // A sidecar can carry the store's name, while an image that is given by its digest hides the store itself.
+  const namesakes = running.filter(({ name }) => softwareKindByName(name) === "store");
   if (stores.length > 0)
-    return stores.some((store) => keepsData(workload, store)) ? "store" : "ephemeral-store";
+    return [...stores, ...namesakes].some((store) => keepsData(workload, store))
+      ? "store"
+      : "ephemeral-store";
   if (named === "singleton" || running.some(runsScheduler)) return "singleton";
   if (hasWritableVolume(workload)) return "writer";
   if (!services.some(carriesRequests)) return "worker";

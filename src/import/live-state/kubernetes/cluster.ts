@@ -23,6 +23,7 @@ import { checkQuotas } from "./quotas.ts";
 import { checkRevisions } from "./revisions.ts";
 import { joinRookServices } from "./rook.ts";
 import { addServices } from "./services.ts";
+import { addStartTimes } from "./start-times.ts";
 import { addStaticPods, addStaticServices } from "./static-pods.ts";
 import { addStopTimes } from "./stop-times.ts";
 import { addWorkload } from "./workloads.ts";
@@ -46,6 +47,7 @@ export function addKubernetes(
   addStaticPods(cluster);
   addStaticServices(cluster);
   addStopTimes(cluster);
+  addStartTimes(cluster);
   const budgets = addBudgets(cluster);
   joinRookServices(cluster, budgets, addServices(cluster, written, services, running));
 

@@ -63,8 +63,9 @@ export function joinRookServices(
 ): void {
   const { draft } = cluster;
   const partOf = ({ replica }: LivePod): Part => ({ kind: "instance", index: replica });
-  const hide = (pods: readonly LivePod[]): void => {
+  const hide = (pods: readonly LivePod[], behind?: string): void => {
     for (const service of pods.flatMap(servicesOf)) draft.services.delete(service);
+    for (const pod of pods) cluster.describe(pod, { partOf: behind });
   };
   hide(cluster.pods.filter(({ labels }) => AGENT.test(labels.app ?? "")));
   const ofRook = budgets.filter(
@@ -76,8 +77,8 @@ export function joinRookServices(
     // A client that names one monitor can use any of them.
     for (const service of pods.flatMap(servicesOf))
       draft.model.services[service] = { ...draft.model.services[service], terms };
-    hide(pods);
     const name = keyOf(manifest.metadata).replace(/-pdb$/, "");
+    hide(pods, name);
     draft.services.set(draft.defineService(name, terms), name);
   }
   const namespaces = new Set(ofRook.filter(isOfOsds).map(({ pods }) => pods[0].imported.namespace));
@@ -90,8 +91,8 @@ export function joinRookServices(
       return { kind: "service", index };
     });
     if (hosts.length === 0) continue;
-    hide(osds);
     const name = `${namespace}/${OSD}`;
+    hide(osds, name);
     draft.services.set(
       draft.defineService(name, [{ need: Math.max(1, hosts.length - 1), parts: hosts }]),
       name,

@@ -13,9 +13,9 @@ export function clusterDnsOf(
 }
 
 /**
- * Adds a required call to cluster DNS to every service that requires another workload. An estate has such
- * calls only for entry points. The `webhooks` and their callees are exempt, because they and new DNS pods
- * would otherwise wait for each other forever.
+ * Adds a required call to cluster DNS to every service that requires another workload, or is assumed to. An
+ * estate has such calls only for entry points. The `webhooks` and their callees are exempt, because they and
+ * new DNS pods would otherwise wait for each other forever.
  */
 export function addInternalDnsCalls(
   graph: ServiceGraph,
@@ -27,7 +27,7 @@ export function addInternalDnsCalls(
   const spared = withCallees([dns, ...webhooks]);
   for (const { members, calls } of graph.backends.services.filter((each) => !spared.has(each))) {
     const isOther = (callee: InventoryService): boolean => !callee.members.some((id) => members.includes(id));
-    if ([...calls].some(([callee, { need }]) => need === "required" && isOther(callee)))
+    if ([...calls].some(([callee, { need }]) => need !== "optional" && isOther(callee)))
       calls.set(dns, { source: "DNS", need: "required" });
   }
 }
