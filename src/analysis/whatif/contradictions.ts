@@ -26,7 +26,7 @@ function serviceGaps(probe: ProbeState): SiteGap[] {
     );
     const evidence = isOfPods ? "it has a ready pod" : "its machines may still run";
     const check = isOfPods ? "services" : "quorum";
-    const text = `${name} counts as down already, although ${evidence}, so further harm to it cannot be judged.`;
+    const text = `${name} counts as down already, because too few of its members or their hosts are healthy. Yet ${evidence}, so further harm to it cannot be judged.`;
     const harm = { ...finding("interrupted", name, "may go down", [check]), down_s: null, down_max_s: null };
     return gapsOnHosts(site.model, hosts, { text, check, harm });
   });

@@ -81,7 +81,7 @@ export interface SiteInstance {
    * phase Pending, so that no budget protects it.
    */
   readonly state?: "unready" | "unstarted" | "pending";
-  /** The seconds that the pod took from its scheduling until it was ready. */
+  /** A lower bound on the seconds that the pod took from its scheduling until it was first ready. */
   readonly observedStart?: number;
   /** The name of the service that stands for the pod's workload and others, such as Rook's OSDs. */
   readonly partOf?: string;

@@ -33,7 +33,7 @@ export function slowStartGaps({ site, recorder }: ProbeState, harms: readonly Wh
     const { pod, seconds, excess } = slowest;
     const down_s = Math.round(harm.down_s + excess);
     return {
-      text: `${name} may be down for longer, because a pod of ${workloadNameOf(pod)} took ${formatDuration(seconds)} to become ready.`,
+      text: `${name} may be down for longer, because a pod of ${workloadNameOf(pod)} took at least ${formatDuration(seconds)} to become ready.`,
       check: "services",
       harm: { ...harm, down_s, down_max_s: down_s },
       mayBlock: false,

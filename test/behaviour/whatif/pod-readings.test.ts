@@ -13,7 +13,7 @@ const ask = (items, question = { drain: ["n1"] }, nodes = NODES) =>
   whatif(write({ "cluster.json": list([...nodes, ...items]) }), question);
 
 describe("the time that a pod took to become ready", () => {
-  const started = (seconds, restartCount = 0) =>
+  const started = (seconds, restartCount = 0, initialized = 0) =>
     editing(/Pod/, ({ status }) => {
       const at = (type, time) => ({
         type,
@@ -21,7 +21,7 @@ describe("the time that a pod took to become ready", () => {
         lastTransitionTime: new Date(1000 * time).toISOString(),
       });
       Object.assign(status, {
-        conditions: [at("PodScheduled", 0), at("Ready", seconds)],
+        conditions: [at("PodScheduled", 0), at("Initialized", initialized), at("Ready", seconds)],
         containerStatuses: [{ restartCount }],
       });
     });
@@ -29,6 +29,8 @@ describe("the time that a pod took to become ready", () => {
 
   test.each([
     ["unknown", 159, started(160), single],
+    ["unknown", 159, started(86_400, 0, 160), single],
+    ["unknown", 159, started(900, 1, 160), single],
     ["safe", 165, started(160), single],
     ["safe", 30, started(10), single],
     ["safe", 30, started(160, 1), single],
@@ -36,7 +38,7 @@ describe("the time that a pod took to become ready", () => {
     ["safe", 30, started(160), running("web", ["n1", "n2"])],
   ])("leaves a drain %s that tolerates %i s", async (verdict, tolerate, change, items) => {
     const answer = await ask(change(structuredClone(items)), { drain: ["n1"], tolerate });
-    expectAnswer(answer, verdict, verdict === "safe" ? "" : "took 2 min 40 s to become ready");
+    expectAnswer(answer, verdict, verdict === "safe" ? "" : "took at least 2 min 40 s to become ready");
     expect(answer.safe_with).toEqual(verdict === "safe" ? undefined : { tolerate: 180 });
   });
 });

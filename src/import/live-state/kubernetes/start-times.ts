@@ -10,14 +10,17 @@ const START_TIME_MAX = 30 * MINUTE;
 export function addStartTimes(cluster: LiveCluster): void {
   for (const live of cluster.movablePods) {
     const { conditions, containerStatuses } = fieldsOf(valueAt(live.raw, ["status"]));
-    if (itemsOf(containerStatuses).some((container) => valueAt(container, ["restartCount"]))) continue;
+    const hasRestarted = itemsOf(containerStatuses).some((container) => valueAt(container, ["restartCount"]));
     const metAt = (name: string): number => {
       const met = itemsOf(conditions)
         .map(fieldsOf)
         .find(({ type, status }) => type === name && status === "True");
       return Date.parse(textOf(met?.lastTransitionTime)) / 1000;
     };
-    const observedStart = metAt("Ready") - metAt("PodScheduled");
-    if (observedStart <= START_TIME_MAX) cluster.describe(live, { observedStart });
+    // The end of the init containers is a lower bound, which a later loss of readiness does not move.
+    const observedStart = (hasRestarted ? ["Initialized"] : ["Ready", "Initialized"])
+      .map((condition) => metAt(condition) - metAt("PodScheduled"))
+      .find((seconds) => seconds <= START_TIME_MAX);
+    if (observedStart !== undefined) cluster.describe(live, { observedStart });
   }
 }
