@@ -10,19 +10,21 @@
 #
 # Result:
 # - With `required`, a member whose rack fails waits for the rack to return, and the other two continue
-#   without redundancy. The only node in the third rack cannot be drained, so every patch rollout skips it.
+#   without redundancy. No member can migrate, because its own pod excludes its rack and the other racks are
+#   taken. Every patch rollout therefore skips their three nodes.
 # - With `preferred`, the member moves to a rack that already holds another member, and never moves back,
 #   because the descheduler enforces only required rules. The first patch rollout has the same effect when it
 #   drains the node in the third rack. Two members therefore share a rack for most of the year, as the
 #   report's placement rule metrics show. That rack or node is then a single point of failure, and the
-#   downtime is about 20 times that of `required`.
-# - With three members in three racks, `spread` is equivalent to `required`.
+#   downtime is about ten times that of `required`.
+# - With three members in three racks, `spread` protects as well as `required`, and lets a member migrate
+#   within its rack.
 #
 # Answer (95 % intervals of quorate run):
-#   required-api: available 99.99999780 % (99.99999775 to 99.99999786 %)
-#   preferred-api: available 99.999953 % (99.999945 to 99.999958 %)
-#   spread-api: available 99.99999781 % (99.99999775 to 99.99999786 %)
-#   hosting-management: available 99.99998995 % (99.99998971 to 99.99999018 %)
+#   required-api: available 99.9999976 % (99.9999924 to 99.9999985 %)
+#   preferred-api: available 99.999970 % (99.999949 to 99.999985 %)
+#   spread-api: available 99.9999976 % (99.9999927 to 99.9999985 %)
+#   hosting-management: available 99.9999915 % (99.9999869 to 99.9999945 %)
 title: Required and preferred anti-affinity, and topology spread
 domains:
   rack: {count: 3}
