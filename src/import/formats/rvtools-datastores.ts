@@ -5,8 +5,7 @@ import { pluralize } from "../../text/format/format.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import type { InventoryCluster, InventoryDatastore, Vm } from "../inventory.ts";
 import { addFact, type HostTest, limitHosts, recordInputs } from "../restrictions.ts";
-import { isCellSet, type SheetRecord } from "./rvtools-sheets.ts";
-import { isTotal } from "./rvtools-strays.ts";
+import { isCellSet, isTotal, type SheetRecord } from "./rvtools-sheets.ts";
 import { datastoreIn, type RvtoolsVm, type VmDetails } from "./rvtools-vms.ts";
 
 type DatastoreRow = SheetRecord<"vDatastore">;

@@ -295,3 +295,9 @@ export function isCellSet(text: string | undefined): boolean {
 export function isEmptyOrOneOf(text: string | undefined, ...values: string[]): boolean {
   return text === undefined || values.includes(text.toLowerCase().replaceAll(" ", ""));
 }
+
+/** Returns whether a row is a sum that a user has added. Such a row has none of the columns `marks`. */
+export function isTotal<K extends string>(row: Pick<RowReader<K | "name">, "text">, ...marks: K[]): boolean {
+  const isBare = marks.every((key) => row.text(key) === undefined);
+  return isBare && /\b((sub)?totals?|sum|summe|gesamt|ergebnis)\b/i.test(row.text("name") ?? "");
+}

@@ -1,21 +1,15 @@
 /** Recognizes the rows of an RVTools export that belong to no VM or host. */
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import { forDisplay, type RowReader } from "../files/table.ts";
+import { forDisplay } from "../files/table.ts";
 import type { Inventory } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { CheckedExport } from "./rvtools-checks.ts";
 import type { RowOfVm } from "./rvtools-joins.ts";
-import { SHEETS } from "./rvtools-sheets.ts";
+import { isTotal, SHEETS } from "./rvtools-sheets.ts";
 import { isPoweredOn } from "./rvtools-vms.ts";
 
 const NAMES_MAX = 3;
-
-/** Returns whether a row is a sum that a user has added. Such a row has none of the columns `marks`. */
-export function isTotal<K extends string>(row: Pick<RowReader<K | "name">, "text">, ...marks: K[]): boolean {
-  const isBare = marks.every((key) => row.text(key) === undefined);
-  return isBare && /\b((sub)?totals?|sum|summe|gesamt|ergebnis)\b/i.test(row.text("name") ?? "");
-}
 
 /** Reports the `unmatched` rows of VMs, and the rows of networks whose host is not listed. */
 export function checkStrayRows(

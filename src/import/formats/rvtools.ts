@@ -27,12 +27,13 @@ import {
   type HostReference,
   isCellSet,
   isOtherSheet,
+  isTotal,
   SHEETS,
   type Sheet,
   type SheetRecord,
   sheetOf,
 } from "./rvtools-sheets.ts";
-import { checkStrayRows, isTotal } from "./rvtools-strays.ts";
+import { checkStrayRows } from "./rvtools-strays.ts";
 import { IRRELEVANT_RVTOOLS_PARTS, noteUnmodeled } from "./rvtools-unused.ts";
 import { checkValues, respelled } from "./rvtools-values.ts";
 import {
