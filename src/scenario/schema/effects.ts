@@ -56,7 +56,7 @@ const slow = map({
   pause: optional(duration, "initial disk stall, during which quorum members neither lead nor vote"),
 });
 
-const WORDS = `${Object.keys(EFFECTS).join(", ")}, {slow: {network: 50%}}, or {90%: down, 10%: destroyed}`;
+const WORDS = `${Object.keys(EFFECTS).join(", ")}, {slow: {network: 50%}}, ${DEAD_HANDLER}, or {90%: down, 10%: destroyed}`;
 
 /**
  * The schema type of the `effect` key: a word such as `down`, `{slow: {network: 50%}}`, or a mix such as

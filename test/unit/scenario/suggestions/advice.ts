@@ -60,6 +60,7 @@ export const ERRORS: readonly Advice[] = [
   ],
   // These cases have mistakes in effects, stuns, election timeouts and alerting.
   ["FAILURES.crash.effect: nonsense", "FAILURES.crash.effect: «{slow: {network: 50%}}»"],
+  ["FAILURES.crash.effect: nonsense", "FAILURES.crash.effect: «{unmanaged: virt-handler}»"],
   ["FAILURES.crash.effect: stall", "FAILURES.crash.effect: «hanging»"],
   ["FAILURES.crash.effect: slow", "FAILURES.crash.effect: «{slow: {pause: 5s}}»"],
   ["FAILURES.crash.effect: {slow: {cpu: 50%}, pause: 5s}", "FAILURES.crash.effect: «{slow: {pause: 5s}}»"],
@@ -137,7 +138,7 @@ export const ERRORS: readonly Advice[] = [
   ],
   ["WEB.spread: rak"],
   ["WEB.apart: {host: required}", "WEB.«apart: host», WEB.«spread: room»"],
-  ["WEB.together: erp, WEB.apart: host", "WEB.together: null"],
+  ["WEB.together: erp, WEB.apart: host", "WEB.«together»: null"],
   ["WEB.per: rack", "WEB: {«count: 2, apart: rack»}"],
   ["WEB.per: tenat"],
   ["WEB.pool: glod"],
