@@ -17,7 +17,7 @@ const FROZEN = JSON.parse(readFileSync("test/unit/import/gap-names.json", "utf8"
 
 /** An example of every value that a text quotes. */
 const DETAILS = {
-  ...{ copies: 3, count: 50, factor: 2, format: "NetBox", gigabytes: 100, instead: "shared storage" },
+  ...{ copies: 3, count: 50, factor: 2, format: "NetBox", gigabytes: 100, instead: "shared" },
   ...{ level: "rack", limit: 100, listed: 80, needs: "a majority", nouns: "racks", parts: "…" },
   ...{ field: "Shared Bus", value: "7", known: "…" },
   ...{ topics: "…", total: 60, used: 96, webhook: "policy" },
