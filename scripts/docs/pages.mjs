@@ -36,24 +36,24 @@ const STAGES = [
     ["schema", "scenarios/schema.json", "test/unit/scenario/commands.test.ts"],
   ],
   [
-    ["readme", "README.md", "test/slow/advise-guide.test.ts"],
     ["tutorial", "docs/tutorial.md", "test/slow/tutorial.test.ts"],
     ["advise", "docs/guides/advise.md", "test/slow/advise-guide.test.ts"],
     ["analyze", "docs/guides/analyze.md", "test/slow/notebooks/notebooks.test.ts"],
     ["calibrate", "docs/guides/calibrate.md", "test/slow/backtest.test.ts"],
     ["disaster-recovery", "docs/guides/disaster-recovery.md", "test/slow/disaster-recovery-guide.test.ts"],
     ["import", "docs/guides/import.md", "test/slow/importing.test.ts"],
+    ["layouts", "docs/guides/layouts.md", "test/slow/layouts-guide.test.ts"],
     ["sweep", "docs/guides/sweep.md", "test/slow/sweeping.test.ts"],
     ["notebooks", "examples/notebooks", "test/slow/notebooks/notebooks.test.ts"],
   ],
   [
-    ["readme", "README.md", "test/slow/size-guide.test.ts"],
+    ["readme", "README.md", "test/slow/browser/study.test.ts"],
+    ["study", "docs/images/layouts.png", "test/slow/browser/study.test.ts"],
     ["size", "docs/guides/size.md", "test/slow/size-guide.test.ts"],
     ["playground", "docs/playground.html", "test/slow/browser/playground.test.ts"],
   ],
   [
     ["readme", "README.md", "test/end-to-end/whatif.test.ts"],
-    ["study", "docs/images/racks.png", "test/slow/browser/study.test.ts"],
     ["whatif", "docs/guides/whatif.md", "test/end-to-end/whatif.test.ts"],
   ],
 ];

@@ -130,7 +130,7 @@ downtime. It excludes designs that cannot carry their peak load after a failure
 that they are meant to survive. Ctrl-C keeps the finished replications.
 
 Exit codes: 0 success, 2 invalid input, 99 no design qualifies,
-130 interrupted. Guide: docs/guides/sweep.md`;
+130 interrupted. Guides: docs/guides/layouts.md and docs/guides/sweep.md`;
 
 async function sweep(
   paths: string[],

@@ -6,6 +6,7 @@ import { cpSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { FALSE_ALARM_RATE } from "../../src/analysis/backtest/backtest.ts";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
+import { consoleBlocksIn, withOutput } from "../support/console-blocks.ts";
 import { expectGeneratedAtRelease } from "../support/generated-files.ts";
 import { reportMeasurement } from "../support/measurements.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
@@ -19,12 +20,13 @@ test.for([
 ])("docs/guides/calibrate.md shows the output of %s", { tags: ["docs"] }, async ([name, exit]) => {
   const file = `${REPOSITORY}/docs/guides/calibrate.md`;
   const page = readFileSync(file, "utf8");
-  const [block, command] = new RegExp(`\\$ quorate (${name} .*)\\n[^]*?\`\`\``).exec(page) ?? ["", ""];
+  const block = consoleBlocksIn(page).find(({ args }) => args[0] === name);
   cpSync(`${REPOSITORY}/examples/backtest`, inFolder("examples/backtest"), { recursive: true });
-  const { code, stdout } = await quorate([...command.split(" "), "-q"], inFolder());
+  const { code, stdout } = await quorate([...block.args, "-q"], inFolder());
   expect(code).toBe(exit);
-  const updated = page.replace(block, () => `$ quorate ${command}\n${stdout}\`\`\``);
-  expectGeneratedAtRelease(file, updated);
+  // The guide leaves out the notes after the last table.
+  const tables = stdout.slice(0, stdout.lastIndexOf("\n\n"));
+  expectGeneratedAtRelease(file, withOutput(page, block, `${tables}\n[...]`));
 });
 
 /**

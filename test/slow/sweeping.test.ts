@@ -5,31 +5,37 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
+import { rowsIn } from "../regression/compat/storage/released.ts";
+import { consoleBlocksIn, findingAndTable, withOutput } from "../support/console-blocks.ts";
 import { expectGeneratedAtRelease } from "../support/generated-files.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
 const PATH = `${REPOSITORY}/docs/guides/sweep.md`;
-const BLOCK = /```console\n\$ quorate ((?:.*\\\n)*.*)\n([\s\S]*?)```\n/g;
-
-/** Splits a multi-line command into its arguments, some of which are in single quotes. */
-function wordsOf(command: string): string[] {
-  const words = command.replaceAll("\\\n", " ").matchAll(/'([^']*)'|(\S+)/g);
-  return [...words].map(([, quoted, plain]) => quoted ?? plain);
-}
 
 test("the commands of docs/guides/sweep.md work as written", { tags: ["docs"] }, async () => {
   const text = readFileSync(PATH, "utf8");
   writeFileSync(inFolder("edge-site.yaml"), /```yaml\n([\s\S]*?)```/.exec(text)?.[1] ?? "");
-  const blocks = [...text.matchAll(BLOCK)];
+  const blocks = consoleBlocksIn(text);
   expect(blocks).toHaveLength(3);
   let shown = text;
-  for (const [block, command] of blocks) {
-    const { stdout, stderr } = await quorate([...wordsOf(command), "--quiet"], inFolder());
+  for (const block of blocks) {
+    const { stdout, stderr } = await quorate([...block.args, "--quiet"], inFolder());
     expect(stderr).toBe("");
-    const [finding, table] = stdout.slice(stdout.indexOf("\n") + 1).split("\n\n");
-    const part = `${finding}\n\n${table}`;
-    shown = shown.replace(block, () => `\`\`\`console\n$ quorate ${command}\n${part}\n\`\`\`\n`);
+    shown = withOutput(shown, block, findingAndTable(stdout));
   }
   expectGeneratedAtRelease(PATH, shown);
+});
+
+test("in scenarios/racks.yaml, every platform with three racks beats every platform with two", async () => {
+  const values = "--set domains.rack.count=2,3 --set clusters.prod.platform=vsphere,openstack,kubevirt";
+  const args = ["sweep", `${REPOSITORY}/scenarios/racks.yaml`, ...values.split(" "), "--out", "racks", "-q"];
+  expect((await quorate(args, inFolder())).code).toBe(0);
+  const rows = rowsIn(inFolder("racks", "sweep.arrow"));
+  const bounds = (racks, bound) =>
+    rows
+      .filter((row) => row["domains.rack.count"] === racks)
+      .map((row) => row[`downtime_per_year_s_${bound}`]);
+  expect([bounds(2, "lower").length, bounds(3, "upper").length]).toEqual([3, 3]);
+  expect(Math.max(...bounds(3, "upper"))).toBeLessThan(Math.min(...bounds(2, "lower")));
 });

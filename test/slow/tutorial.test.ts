@@ -10,8 +10,8 @@ import { useTemporaryFolder } from "../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
 const PAGE = `${REPOSITORY}/docs/tutorial.md`;
-/** Matches the scenario, or a console block with the number of lines to show and the command. */
-const BLOCK = /```(?:yaml\n([\s\S]*?)|console (\d+)\n\$ quorate (.*)\n[\s\S]*?)```\n/g;
+/** Matches the scenario, or a console block with any limit on the lines to show and the command. */
+const BLOCK = /```(?:yaml\n([\s\S]*?)|console ?(\d*)\n\$ quorate (.*)\n[\s\S]*?)```\n/g;
 
 test("the commands of docs/tutorial.md work as written", { tags: ["docs"] }, async () => {
   const text = readFileSync(PAGE, "utf8");
@@ -26,7 +26,8 @@ test("the commands of docs/tutorial.md work as written", { tags: ["docs"] }, asy
     const quiet = command.startsWith("import") ? [] : ["--quiet"];
     const { stdout, stderr } = await quorate([...command.split(" "), ...quiet], inFolder());
     expect(stderr).toBe("");
-    const printed = [...block.split("\n", 2), ...stdout.split("\n", Number(lines)), "[...]", "```", ""];
+    const output = lines === "" ? [stdout.trimEnd()] : [...stdout.split("\n", Number(lines)), "[...]"];
+    const printed = [...block.split("\n", 2), ...output, "```", ""];
     shown = shown.replace(block, () => printed.join("\n"));
   }
   expectGeneratedAtRelease(PAGE, shown);

@@ -14,11 +14,16 @@ const EXEMPT: Readonly<Record<string, readonly string[]>> = {
     '{"clusters.prod.hosts.esx.count": 16}',
     "{precision: 0.1, maximum: 20000}",
     "{estimate, lower, upper, confidence, observations, method}",
-    'method: "plain"',
   ],
   "docs/reference/advice.md": ["{estimate, lower, upper}"],
   // These snippets use the syntax of 0.1.0. The scenario is a file of that release, and is never edited.
-  "docs/guides/upgrade.md": ["enabled: false", "strength: should", "whenBack: go-on", "randomFaults: false"],
+  "docs/guides/upgrade.md": [
+    "enabled: false",
+    "strength: should",
+    "whenBack: go-on",
+    "randomFaults: false",
+    'method: "plain"',
+  ],
   "scenarios/same-workload-openstack.yaml": ["recovery.method: none"],
 };
 

@@ -1,14 +1,16 @@
-/** Runs the README's study. `npm run docs:update study` regenerates its chart. */
-import { symlinkSync } from "node:fs";
+/** Runs the README's study. `npm run docs:update study` regenerates its output and its chart. */
+import { readFileSync, symlinkSync } from "node:fs";
 import { expect, test } from "vitest";
 import { quorate, REPOSITORY } from "../../end-to-end/quorate.ts";
 import { rowsIn } from "../../regression/compat/storage/released.ts";
-import { docsMode } from "../../support/generated-files.ts";
-import { STUDY_ARGUMENTS, STUDY_FOLDER } from "../../support/readme-study.ts";
+import { findingAndTable, withOutput } from "../../support/console-blocks.ts";
+import { docsMode, expectGeneratedAtRelease } from "../../support/generated-files.ts";
+import { STUDY_ARGUMENTS, STUDY_BLOCK, STUDY_FOLDER } from "../../support/readme-study.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { startBrowser } from "./browsers.ts";
 
 const inFolder = useTemporaryFolder();
+const README = `${REPOSITORY}/README.md`;
 
 async function saveChart() {
   const browser = await startBrowser("chromium");
@@ -19,22 +21,29 @@ async function saveChart() {
     await page
       .locator("figure")
       .first()
-      .screenshot({ path: `${REPOSITORY}/docs/images/racks.png` });
+      .screenshot({ path: `${REPOSITORY}/docs/images/layouts.png` });
   } finally {
     await browser.close();
   }
 }
 
-test("every platform with three racks beats every platform with two", { tags: ["docs"] }, async () => {
+test("one room has the most downtime on every platform", { tags: ["docs"] }, async () => {
   symlinkSync(`${REPOSITORY}/scenarios`, inFolder("scenarios"));
-  const { code } = await quorate([...STUDY_ARGUMENTS, "--quiet"], inFolder());
+  const { code, stdout } = await quorate([...STUDY_ARGUMENTS, "--quiet"], inFolder());
   expect(code).toBe(0);
-  const rows = rowsIn(inFolder(STUDY_FOLDER, "sweep.arrow"));
-  const bounds = (racks, bound) =>
-    rows
-      .filter((row) => row["domains.rack.count"] === racks)
-      .map((row) => row[`downtime_per_year_s_${bound}`]);
-  expect([bounds(2, "lower").length, bounds(3, "upper").length]).toEqual([3, 3]);
-  expect(Math.max(...bounds(3, "upper"))).toBeLessThan(Math.min(...bounds(2, "lower")));
+  expect(stdout).toMatch(/With platform=openstack or kubevirt: The control plane takes 3 of 18 hosts/);
+  const rows = rowsIn(inFolder(STUDY_FOLDER, "sweep.arrow")).filter(
+    (row) => row.service === "kubernetes-api",
+  );
+  const lowerInOne = rows
+    .filter((row) => row.scenario === "one-room")
+    .map((row) => row.downtime_per_year_s_lower);
+  const upperInMore = rows
+    .filter((row) => row.scenario !== "one-room")
+    .map((row) => row.downtime_per_year_s_upper);
+  expect([lowerInOne.length, upperInMore.length]).toEqual([3, 6]);
+  expect(Math.max(...upperInMore)).toBeLessThan(Math.min(...lowerInOne));
+  const readme = readFileSync(README, "utf8");
+  expectGeneratedAtRelease(README, withOutput(readme, STUDY_BLOCK, `${findingAndTable(stdout)}\n[...]`));
   if (docsMode() === "update") await saveChart();
 });

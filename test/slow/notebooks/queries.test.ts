@@ -115,11 +115,17 @@ async function checkPython(code: string): Promise<void> {
       "study/later",
     );
   } else if (code.includes(`${STUDY_FOLDER}/`)) {
-    await quorate([...STUDY_ARGUMENTS, "-n", "2", "-q"], folder);
+    await quorate([...STUDY_ARGUMENTS, "-n", "2", "--method", "plain", "-q"], folder);
     const rows = rowsIn(join(folder, STUDY_FOLDER, "sweep.arrow"));
-    const byRacks = (platform) =>
-      rows.filter((row) => row["clusters.prod.platform"] === platform).map((row) => row.downtime_per_year_s);
-    expect(python(code).map(Object.values)).toEqual(["kubevirt", "openstack", "vsphere"].map(byRacks));
+    const byPlatform = (scenario) =>
+      Object.fromEntries(
+        rows
+          .filter((row) => row.service === "kubernetes-api" && row.scenario === scenario)
+          .map((row) => [row["clusters.prod.platform"], row.downtime_per_year_s]),
+      );
+    const expected = ["one-room", "three-rooms", "two-rooms"].map(byPlatform);
+    expect(new Set(expected.flatMap(Object.values)).size).toBeGreaterThan(3);
+    expect(python(code)).toEqual(expected);
   } else if (code.includes("sweep.arrow")) {
     const [, scenario] = /```yaml\n([\s\S]*?)```/.exec(documentText("docs/guides/sweep.md")) ?? [];
     writeFileSync(join(folder, "edge-site.yaml"), scenario);

@@ -42,8 +42,7 @@ test("headers come first and the playground last, whatever the order of the name
 test("the parts of the README are written in turn, and its sample can be selected alone", () => {
   expect(testsFor("readme")).toEqual([
     ["test/end-to-end/readme.test.ts"],
-    ["test/slow/advise-guide.test.ts"],
-    ["test/slow/size-guide.test.ts"],
+    ["test/slow/browser/study.test.ts"],
     ["test/end-to-end/whatif.test.ts"],
   ]);
   expect(testsFor("readme-sample")).toEqual([["test/end-to-end/readme.test.ts"]]);
