@@ -87,7 +87,8 @@ test("one sentence counts each kind of object by its own noun", () => {
 function rowOf(code) {
   const note = example(code);
   const { gapName = code, affects } = note.definition;
-  const subject = note.noun === undefined ? "" : `*${note.noun.replace(/(y)?$/, (y) => (y ? "ies" : "s"))}*`;
+  const subject =
+    note.noun === undefined ? "" : `*${note.noun.replace(/((?<![aeiou])y)?$/, (y) => (y ? "ies" : "s"))}*`;
   const text = [problemOf(note, subject), remedyOf(note) ?? []].flat().join(" ");
   return `| \`${gapName}\` | ${affects.join(", ")} | ${text.replaceAll("|", "\\|")} |`;
 }
