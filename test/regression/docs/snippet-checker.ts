@@ -15,7 +15,7 @@ import { isMap, type RawMap } from "../../../src/scenario/paths.ts";
 
 const BASE: RawMap = parse(`
 people: {engineers: {}}
-domains: {room: {count: 2}, rack: {count: 4}, switch: {count: 2}, array: {}, small-site: {}}
+domains: {room: {count: 2}, rack: {count: 4}, switch: {count: 2}, array: {}, small-site: {}, witness: {}}
 clusters:
   prod:
     platform: vsphere
