@@ -18,6 +18,11 @@ interface HostListing {
 
 const BY_RACK: HostListing = { rackOf: (i) => Math.floor(i / PER_RACK), nameOf: (i) => `a${i}` };
 const INTERLEAVED: HostListing = { rackOf: (i) => i % RACKS, nameOf: (i) => `b${i}` };
+/** The hosts of `BY_RACK`, with the same names and racks, listed backward. */
+const REVERSED: HostListing = {
+  rackOf: (i) => BY_RACK.rackOf(HOSTS - 1 - i),
+  nameOf: (i) => BY_RACK.nameOf(HOSTS - 1 - i),
+};
 
 interface OrderedSite {
   readonly cluster: object;
@@ -52,8 +57,9 @@ function largestDifference(
   site: OrderedSite,
   replications: number,
   hostOrder: SimulationOptions["hostOrder"],
+  other: HostListing = INTERLEAVED,
 ): number {
-  const [a, b] = [BY_RACK, INTERLEAVED].map((listing) =>
+  const [a, b] = [BY_RACK, other].map((listing) =>
     simulate(scenarioOf(site, listing), replications, { hostOrder }),
   );
   const services = [...new Set(a.replications.service)];
@@ -74,6 +80,13 @@ test("a quorum of VMs has the same downtime for any order of hosts, but not if t
   expect(largestDifference(OPENSTACK, 50, "listed")).toBeGreaterThan(Z_MAX);
 });
 
+// The default scheduler of pve-ha-manager breaks ties by the name of the node.
+test("on Proxmox VE, the names of hosts matter, but their order does not", () => {
+  const site = { cluster: { platform: "proxmox", instances: MEMBERS } };
+  expect(largestDifference(site, 300, "random", REVERSED)).toBeLessThan(Z_MAX);
+  expect(largestDifference(site, 300, "random", INTERLEAVED)).toBeGreaterThan(Z_MAX);
+});
+
 const onStorage = (platform: string, storage: unknown): OrderedSite => ({
   cluster: {
     platform,
@@ -88,7 +101,9 @@ const SITES: Readonly<Record<string, OrderedSite>> = {
   "KubeVirt with built-in controllers": { cluster: { platform: "kubevirt", instances: MEMBERS } },
   "Harvester with Longhorn": { cluster: { platform: "harvester", instances: MEMBERS } },
   Nutanix: { cluster: { platform: "nutanix", instances: MEMBERS } },
-  Proxmox: { cluster: { platform: "proxmox", instances: MEMBERS } },
+  "Proxmox VE with the static scheduler": {
+    cluster: { platform: "proxmox", recovery: { "ha-manager": { crs: "static" } }, instances: MEMBERS },
+  },
   "vSphere with DRS": { cluster: { platform: "vsphere", instances: { ...MEMBERS, other: vms(12) } } },
   "dedicated failover hosts": {
     cluster: { platform: "vsphere", management: "none", spare: { dedicated: 3 }, instances: MEMBERS },
