@@ -6,7 +6,7 @@
 
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
-import type { Requirement } from "../../model/domains.ts";
+import { hostsByDomain } from "../../model/dependent-hosts.ts";
 import type { Effect } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
@@ -47,11 +47,8 @@ export class ReasonRecorder extends Listener {
    * start.
    */
   private readonly gatedClusters: readonly Set<number>[];
-  /**
-   * For each domain, the hosts that depend on it directly or indirectly. An entry is computed when its domain
-   * first changes.
-   */
-  private readonly hostsBehind: (number[] | undefined)[] = [];
+  /** For each domain, the hosts that depend on it directly or indirectly. */
+  private readonly hostsBehind: readonly (readonly number[])[];
   /**
    * For each failure process (one failure mode of one component), the recovery phase that is recorded at the
    * moment of failure: `MAINTENANCE` for planned work, otherwise `REPAIR`.
@@ -75,6 +72,7 @@ export class ReasonRecorder extends Listener {
     );
     this.partitionedBy = engine.arrays.int32(hasSiteLinksOrVoters(model) ? model.hosts.length : 0);
     this.ownerOf = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
+    this.hostsBehind = hostsByDomain(model);
     this.gatedClusters = model.services.map(() => new Set());
     for (const [cluster, { management }] of model.clusters.entries())
       this.gatedClusters[management]?.add(cluster);
@@ -385,20 +383,9 @@ export class ReasonRecorder extends Listener {
    */
   private markDomainChanged(domain: number): void {
     const { changes } = this.reasons;
-    const { hosts, domains } = this.model;
-    if (this.hostsBehind[domain] === undefined) {
-      const known = new Map([[domain, true]]);
-      const needs = ({ requirements }: { readonly requirements: readonly Requirement[] }): boolean =>
-        requirements.some((requirement) =>
-          requirement.domains.some((other) => {
-            if (!known.has(other)) known.set(other, false).set(other, needs(domains[other]));
-            return known.get(other);
-          }),
-        );
-      this.hostsBehind[domain] = [...hosts.keys()].filter((host) => needs(hosts[host]));
-    }
-    if (2 * this.hostsBehind[domain].length > hosts.length) changes.addAll();
-    else for (const host of this.hostsBehind[domain]) changes.add(host);
+    const hosts = this.hostsBehind[domain];
+    if (2 * hosts.length > this.model.hosts.length) changes.addAll();
+    else for (const host of hosts) changes.add(host);
   }
 
   private setHost(host: number, up: number, isStalled: number): void {
