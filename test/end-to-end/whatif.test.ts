@@ -41,6 +41,7 @@ test.each(PAGES)("the answers in %s fit 80 columns, and write nothing", { tags: 
 
 test.each([
   [". --drain esx-04 --json", 0, /"verdict": ?"safe"/],
+  [". --drain esx-04 --fail rack-2", 99, /several share a host[^:]*This holds if HA\s+breaks/],
   [". --fail esx-01 --markdown", 99, /# Goes down\n\n- erp-1 is down/],
   ["nodes.json --drain worker-1", 99, /Verdict: unknown/],
   [". --quiet", 0, /rack-2 +rack +safe +unsafe/],

@@ -9,7 +9,7 @@ import { findingKey, type Outcome } from "./combine.ts";
 import type { LiveSite, SiteAssumption } from "./site.ts";
 
 /** Simulates the questions with the given `indexes` on a site. The result may end early, as a roll does. */
-type Simulate = (site: LiveSite, indexes: readonly number[]) => (Outcome | undefined)[];
+export type Simulate = (site: LiveSite, indexes: readonly number[]) => (Outcome | undefined)[];
 
 /**
  * Returns the `cautious` outcomes with every harm that depends on an assumption turned into a gap. The
@@ -36,6 +36,32 @@ export function withoutAssumedHarms(
       if (outcome) outcomes[indexes[i]] = reconciled(outcomes[indexes[i]], outcome, assumption);
   }
   return outcomes;
+}
+
+/**
+ * Adds the exposures that only the better case of an assumption has, such as two members of etcd that restart
+ * on one host. `failing` has the indexes of the questions with a failure.
+ */
+export function withPossibleExposures(
+  site: LiveSite,
+  outcomes: readonly Outcome[],
+  failing: readonly number[],
+  simulate: Simulate,
+): Outcome[] {
+  const completed = [...outcomes];
+  for (const [condition, same] of grouped(site.assumptions, ({ exposesIf }) => exposesIf)) {
+    if (condition === undefined || failing.length === 0) continue;
+    const lenient = same.reduce((each, { lift }) => lift(each), site);
+    for (const [i, outcome] of simulate(lenient, failing).entries()) {
+      const { findings } = completed[failing[i]];
+      const known = new Set(findings.map(findingKey));
+      const added = (outcome?.findings ?? [])
+        .filter((finding) => finding.kind === "exposed" && !known.has(findingKey(finding)))
+        .map((finding) => ({ ...finding, text: `${finding.text} This holds if ${condition}.` }));
+      completed[failing[i]] = { ...completed[failing[i]], findings: [...findings, ...added] };
+    }
+  }
+  return completed;
 }
 
 function mayRestOn(finding: WhatIfFinding, { check, mustUnblock }: SiteAssumption): boolean {

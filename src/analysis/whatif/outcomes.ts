@@ -3,7 +3,7 @@
  * simulates both the worse (cautious) and the better (lenient) case.
  */
 import type { Cluster } from "../../model/clusters.ts";
-import { withoutAssumedHarms } from "./assumptions.ts";
+import { type Simulate, withoutAssumedHarms, withPossibleExposures } from "./assumptions.ts";
 import { BARE_PODS_CHECK } from "./blockers.ts";
 import { combinedOutcome, findingKey, type Outcome } from "./combine.ts";
 import { type SeedOutcome, SiteProbe, type WhatIfQuestion } from "./probe.ts";
@@ -122,7 +122,7 @@ function withOlderHa(
 
 function settled(site: LiveSite, questions: readonly WhatIfQuestion[], plan: SimulationPlan): Outcome[] {
   const quiet = { ...plan, onProgress: undefined };
-  return withoutAssumedHarms(site, simulated(site, questions, plan), (lenient, indexes) => {
+  const simulate: Simulate = (lenient, indexes) => {
     if (!plan.isRoll)
       return simulated(
         lenient,
@@ -131,7 +131,10 @@ function settled(site: LiveSite, questions: readonly WhatIfQuestion[], plan: Sim
       );
     const steps = simulated(lenient, questions.slice(0, Math.max(...indexes) + 1), quiet);
     return indexes.map((i) => steps[i]);
-  });
+  };
+  const outcomes = withoutAssumedHarms(site, simulated(site, questions, plan), simulate);
+  const failing = [...outcomes.keys()].filter((i) => questions[i].failures.length > 0);
+  return withPossibleExposures(site, outcomes, failing, simulate);
 }
 
 function simulated(

@@ -184,6 +184,11 @@ export interface SiteAssumption {
    * is still blocked in it.
    */
   readonly mustUnblock?: boolean;
+  /**
+   * Set if the better case can leave a quorum or a workload exposed after a failure. It is the condition of
+   * that case, worded as the clause that follows "if".
+   */
+  readonly exposesIf?: string;
 }
 
 /** The components that a gap concerns. */

@@ -51,6 +51,7 @@ function assumeSeparateRestarts(draft: SiteDraft, { source, index }: ClusterDraf
     check: "rules",
     unless: UNLESS_HA_YIELDS,
     hasRemedy: true,
+    exposesIf: "HA breaks an anti-affinity rule",
     lift: (site) => ({ ...site, model: { ...site.model, clusters: clustersWith(site, false) } }),
   });
 }
