@@ -123,7 +123,7 @@ async function checkPython(code: string): Promise<void> {
           .filter((row) => row.service === "kubernetes-api" && row.scenario === scenario)
           .map((row) => [row["clusters.prod.platform"], row.downtime_per_year_s]),
       );
-    const expected = ["one-room", "three-rooms", "two-rooms"].map(byPlatform);
+    const expected = ["one-room", "two-rooms", "three-rooms"].map(byPlatform);
     expect(new Set(expected.flatMap(Object.values)).size).toBeGreaterThan(3);
     expect(python(code)).toEqual(expected);
   } else if (code.includes("sweep.arrow")) {
