@@ -1,4 +1,4 @@
-/** Reads the commands that a page quotes with their output, and writes that output anew. */
+/** Parses the console blocks of a Markdown page, and replaces their output. */
 
 /** A fenced block that begins with one command of quorate, which may continue over several lines. */
 export interface ConsoleBlock {
