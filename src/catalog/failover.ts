@@ -17,7 +17,10 @@ const ANY_FAILOVER: DefaultTree = {
   fencing: assumed(true, "a standby is promoted only when the primary has stopped accepting writes"),
 };
 
-/** The generic manager, which combines the slower failover of CloudNativePG with the lock of Patroni. */
+/**
+ * The defaults of an automatic failover when no manager is named. They combine the slower failover of
+ * CloudNativePG with the leader lock of Patroni.
+ */
 export const AUTOMATIC_FAILOVER: DefaultTree = {
   ...ANY_FAILOVER,
   takes: sourced(

@@ -64,9 +64,10 @@ const KUBEVIRT: ProductionSetup = {
   rebalancing: "descheduler",
   watchdog: { livenessProbe: true },
   cpuLimit: { ratio: 10, setting: "cpuAllocationRatio" },
-  // OpenShift's installation guide: a control plane node needs 4 threads and 16 GB.
+  // According to OpenShift's installation guide, a control plane node needs 4 threads and 16 GB.
   compact: { cores: 2, gib: 16 },
-  // OpenShift: 2 cores and 360 MiB for virtualization, and the formula of kubelet-auto-sizing.yaml.
+  // OpenShift needs 2 cores and 360 MiB for virtualization. The rest follows the formula of
+  // kubelet-auto-sizing.yaml.
   hypervisor: { cores: 2, coreShare: 0.012, gib: 5.7, memoryShare: 0.02 },
   datastores: { ceph: CEPH, longhorn: LONGHORN },
 };
@@ -96,7 +97,7 @@ export const PRODUCTION: Readonly<Record<string, ProductionSetup>> = {
     recovery: "masakari",
     rebalancing: "watcher",
     watchdog: { hw_watchdog_action: "reset" },
-    // nova/conf/compute.py: initial_cpu_allocation_ratio.
+    // The ratio is Nova's default for initial_cpu_allocation_ratio (nova/conf/compute.py).
     cpuLimit: { ratio: 4, setting: "cpu_allocation_ratio" },
     // TripleO reserves 4 GiB. The CPU is assumed.
     hypervisor: { cores: 1, gib: 4 },
@@ -108,13 +109,14 @@ export const PRODUCTION: Readonly<Record<string, ProductionSetup>> = {
     rebalancing: "ha-auto-rebalance",
     watchdog: { watchdog: true },
     hasQdevice: true,
-    // pve-docs: 2 GB for the system, 8 GiB for each OSD, and a core for each OSD, monitor and manager.
+    // The manual of Proxmox VE asks for 2 GB for the system, 8 GiB for each OSD, and a core for each OSD,
+    // monitor and manager.
     hypervisor: { cores: 1, gib: 2 },
     datastores: { ceph: { cores: 6, gib: 32, fill: 0.85 } },
   },
   kubevirt: KUBEVIRT,
   kubermatic: { ...KUBEVIRT, title: "Kubermatic" },
-  // harvester issue 3262: an empty node requests 6 threads, and uses 12 GiB.
+  // According to Harvester's issue 3262, an empty node requests 6 threads, and uses 12 GiB.
   harvester: {
     ...KUBEVIRT,
     title: "Harvester",
@@ -130,7 +132,8 @@ export const PRODUCTION: Readonly<Record<string, ProductionSetup>> = {
     rebalancing: "ads",
     prefersOwnStorage: true,
     hasAdmissionControl: true,
-    // Nutanix Sizer: an all-flash Controller VM takes 4 cores and 32 GB. AHV's 1 core and 8 GiB are assumed.
+    // According to Nutanix Sizer, an all-flash Controller VM takes 4 cores and 32 GB. AHV's 1 core and 8 GiB
+    // are assumed.
     hypervisor: { cores: 5, gib: 40 },
     datastores: { aos: { fill: 0.9 } },
   },

@@ -126,7 +126,8 @@ export async function compareAndReport(
     printNote(omittedInputsWarning(outcome.omittedInputs).message);
   }
   printResumeHint(interrupt, folder);
-  // The comparison fails only if every variant misses an SLO.
+  // The exit code reports a missed SLO only if every variant misses one, because any variant that meets them
+  // is a usable design.
   const isMissed = outcome.runs.every((result) => missesObjective(result, options));
   process.exitCode = interrupt.exitCode ?? (isMissed ? OBJECTIVE_MISSED : 0);
 }

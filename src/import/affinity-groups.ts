@@ -11,7 +11,8 @@ export interface InventoryAffinityGroup {
  * Returns the affinity groups of `cluster`. Rules that share a VM form one, because all their VMs must meet.
  */
 export function affinityGroupsOf({ platform, rules }: InventoryCluster): InventoryAffinityGroup[] {
-  // The other platforms also have preferences, and rules about whole zones.
+  // On vSphere and Proxmox VE, an affinity rule always means one host. On the other platforms it can also be
+  // a mere preference, or mean one zone.
   const isAlwaysPerHost = platform === "vsphere" || platform === "proxmox";
   const groupOf = new Map<Vm, InventoryAffinityGroup>();
   for (const rule of rules) {

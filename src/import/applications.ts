@@ -31,8 +31,8 @@ export interface InventoryService {
   readonly define?: ServiceDefinition;
   readonly calls: Map<InventoryService, InventoryCall>;
   /**
-   * True if the service gets its name after all others, so that the names that release 0.4.0 wrote stay
-   * valid.
+   * True if the service is named after all other services have their names. If two names clash, this one then
+   * changes, so the names that release 0.4.0 wrote stay valid.
    */
   readonly namesLast?: boolean;
   /** Whether the service is only a part of another, such as one rack of its brokers. */

@@ -102,21 +102,29 @@ export interface ClusterFacts {
   }[];
   readonly reserves: HostReserve<InventoryHost>[];
   readonly datastores: InventoryDatastore[];
-  /** True if the exports say which hosts hold the copies of the data, so that `reserves` covers them. */
+  /**
+   * True if the exports say which hosts hold the copies of the data. `reserves` then limits how many of those
+   * hosts may be down.
+   */
   areCopiesLocated?: boolean;
   /** True if the exports of vSphere or Proxmox VE measure the memory use of all hosts or of all VMs. */
   isMemoryUseKnown?: boolean;
   /** True if OpenStack servers that do not run hold resources on its hosts. */
   hasStoppedServers?: boolean;
-  /** A cache of the limits that each test of the hosts has produced, by the key of the test. */
+  /**
+   * Caches the result of each `HostTest` under the test's key, because thousands of VMs can share one test.
+   */
   readonly limits: Map<string, readonly HostLimit[]>;
 }
 
 export interface InventoryDatastore {
   readonly name: string;
-  /** The only host that mounts it. Several hosts can have local datastores of one name. */
+  /**
+   * For a local datastore, the one host that mounts it. The name alone is ambiguous, because several hosts
+   * can have local datastores of the same name.
+   */
   readonly localTo?: string;
-  /** The VMs that have files on it, or undefined if the exports do not say. */
+  /** The VMs that have files on the datastore, or undefined if the exports do not say. */
   readonly vms: Vm[] | undefined;
 }
 
@@ -369,13 +377,20 @@ export interface InventoryRule {
   readonly domainOf?: ReadonlyMap<string, string>;
   /** For KubeVirt's pod affinity, true if all `vms` require each other on one host. */
   readonly bindsToOneHost?: boolean;
-  /** For KubeVirt, whether a required term also selects the pod of the VM that has it. */
+  /**
+   * For KubeVirt, whether the selector of a required anti-affinity term also matches the labels of the VM
+   * that declares it.
+   */
   readonly selectsOwnPod?: boolean;
   /**
-   * The number of VMs that may share a host under a mandatory rule. The estate treats such a rule as soft.
+   * The number of VMs that may share a host under a mandatory rule. The imported scenario cannot express
+   * this, and treats such a rule as soft.
    */
   readonly mostPerHost?: number;
-  /** True if `mostPerHost` is only the default, although some of the VMs share a host. */
+  /**
+   * True if `mostPerHost` is the platform's default, but the real limit may be higher, because some of the
+   * VMs already share a host.
+   */
   readonly isLimitUnknown?: boolean;
 }
 
@@ -415,20 +430,20 @@ export interface Note extends NoteScope {
 }
 
 /**
- * The parts of the estate that a note's gap concerns. If no services are given, the gap concerns the note's
- * objects.
+ * The machines, settings and services that a note affects. If no services are given, it affects the objects
+ * that it names.
  */
 export interface NoteScope {
   /**
-   * The machines that have the gap. Setting the `groupKeys` of the note's definition in their groups closes
-   * it.
+   * The machines whose data is missing. The user supplies it by setting the definition's `groupKeys` in their
+   * groups.
    */
   readonly machines?: readonly (Vm | InventoryHost)[];
-  /** The dotted paths that close the gap once all are set. */
+  /** The dotted scenario paths that the user must all set to supply the missing data. */
   readonly settings?: readonly string[];
   /** The services that the note names. */
   readonly services?: readonly InventoryService[];
-  /** The services that the gap concerns, if the note names something else. */
+  /** The services whose results are affected, if they differ from the objects that the note names. */
   readonly concerns?: readonly InventoryService[];
   /** The services that the note names because a call to them may be missing. */
   readonly callees?: readonly InventoryService[];

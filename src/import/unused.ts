@@ -178,7 +178,7 @@ function usageInListings(listings: readonly Listing[]): { kinds: string[]; usage
       else addUnreadFields(item, schemas, usageFor(kind));
       if (kind !== undefined && kind === item.type) usageFor(kind).unread.delete("type");
     }
-    // A response can hold other lists beside the one that was read.
+    // Any other list of objects in the same response is reported as unread.
     for (const [other, value] of Object.entries(envelope))
       if (other !== key && !isPagingKey(other) && Array.isArray(value) && value.some(isMap))
         usageFor().unread.add(other);

@@ -15,7 +15,7 @@ const SETTING = z.object({
   source: z.string().nullable(),
 });
 
-/** The difference between two designs. */
+/** What one design saves in downtime, money and data compared with another. */
 const SAVING = z.object({
   /** The downtime saved per year, summed over the advised services, in seconds. */
   saving_s_per_year: AMOUNT,
@@ -34,8 +34,8 @@ const SAVING = z.object({
    */
   order_holds: z.boolean().optional(),
   /**
-   * Present if the change was not simulated. The upper bound of the saving is then all the downtime that the
-   * change could affect.
+   * Present if the change was not simulated. The saving then has only an upper bound, which is all the
+   * downtime that the change could affect.
    */
   bounded: z.literal(true).optional(),
 });
@@ -47,7 +47,7 @@ const CHANGE = SAVING.extend({
   title: z.string(),
   kind: z.enum(CHANGE_KINDS),
   status: z.enum(CHANGE_STATUSES),
-  /** The number of plan steps on top of which the saving was measured. */
+  /** The number of recommended changes that were already applied when this saving was measured. */
   after_steps: z.int().nonnegative(),
   /** The root causes whose downtime falls most. */
   risks: z.array(z.string()),

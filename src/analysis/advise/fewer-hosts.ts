@@ -40,7 +40,8 @@ export async function searchFewerHosts(
     const isEnlarged =
       cluster.hosts.length >
       (screening.baseline.model.clusters.find(({ name }) => name === cluster.name)?.hosts.length ?? 0);
-    // Hosts of the default size say nothing about how many are needed.
+    // A cluster is reduced only if the scenario states the size of its hosts. The default size says nothing
+    // about how many are needed.
     const isSized = group && ["cpu", "memory"].every((key) => site.at(group.path, key) !== undefined);
     const steps = !isSized || isEnlarged ? 0 : removableSteps(before.model, cluster, group);
     return group && steps > 0 ? { cluster, group, steps } : [];
@@ -132,7 +133,7 @@ function removableSteps(
   const needed = Math.max(memory / smallest("memory"), cores / smallest("cores")) / FILL_MAX;
   const fits = (count: number): boolean => {
     const lost = Math.ceil(count / (cluster.locations[0]?.places.length ?? count));
-    // One more host may be in maintenance at the time.
+    // The VMs must fit after the loss of a location while one more host is in maintenance.
     return count >= 3 && count - lost - 1 >= needed;
   };
   let steps = 0;

@@ -52,7 +52,10 @@ export class SearchFindings {
   /** The measured changes that are not in the plan, by the id of their candidate. */
   readonly others = new Map<string, UnplannedChange>();
   total: Saving | undefined;
-  /** The evaluations of the baseline and of the plan, with every fault. */
+  /**
+   * The evaluations of the baseline (`now`) and of the recommended design (`advised`), with no faults left
+   * out.
+   */
   now: Evaluation | undefined;
   advised: Evaluation | undefined;
   /**

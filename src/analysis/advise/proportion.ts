@@ -29,7 +29,8 @@ export async function isWorthItsEffort(screening: Screening, change: MeasuredCha
   const today = whole.experiment.evaluationOf(baseline);
   const shareOf = (service: number): number =>
     saving.byService[targets.services.indexOf(service)] / today.downtimeOf(service);
-  // A large share of a service that is hardly ever down justifies nothing.
+  // The saving must also reach an absolute minimum, because a large share of a service's negligible downtime
+  // justifies no cost.
   const least = SAVING_MIN.seconds / targets.services.length;
   if (targets.services.some((service, i) => shareOf(service) >= SAVED_SHARE && saving.byService[i] >= least))
     return true;

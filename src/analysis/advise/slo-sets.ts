@@ -28,12 +28,18 @@ const USEFUL_SHARE = 0.1;
  */
 const PLAUSIBLE_SHARE = 0.8;
 
-/** An SLO that uses less than this share of its budget in the first round needs no closer look. */
+/**
+ * The share of an error budget below which an SLO counts as safe after the first round, and gets no further
+ * replications.
+ */
 const SAFE_USE = 0.5;
 
 type Chain = readonly AppliedChange[];
 
-/** The excess that is assumed for an SLO near its limit, as a share of its budget. */
+/**
+ * The smallest amount by which an SLO at risk is taken to exceed its error budget, as a share of that budget.
+ * It applies to an SLO that is near its limit.
+ */
 const EXCESS_MIN = 0.02;
 
 function isAtRisk(slo: SloStatus): boolean {
@@ -151,8 +157,8 @@ class SetSearch {
     const plausible = subsets.filter((set) =>
       this.#now.every((_, slo) => effectOf(set, slo) >= PLAUSIBLE_SHARE),
     );
-    // Sorting the subsets by cost needs a design for each change. Each change is therefore applied to the
-    // baseline alone, as an approximation.
+    // The subsets are sorted by cost, which requires the design before and after each change. As an
+    // approximation, each change is applied to the baseline alone.
     const singles = new Map(
       candidates.map((each) => [each, applyInOrder([each], this.#screening.baseline)[0]]),
     );
@@ -196,7 +202,7 @@ class SetSearch {
     return kept;
   }
 
-  /** Returns those of `chains` that are shown to meet the SLOs, or all of them if none is. */
+  /** Returns the sequences of changes that are confirmed to meet the SLOs, or all `chains` if none is. */
   async bestJudged(chains: readonly Chain[]): Promise<readonly Chain[]> {
     const met: Chain[] = [];
     for (const chain of chains) if (await this.isMet(chain)) met.push(chain);

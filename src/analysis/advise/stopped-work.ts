@@ -98,7 +98,7 @@ function stoppedTestChanges(design: SiteDesign): StoppedWork[] {
       reason: `the nodes of ${name} can no longer be drained`,
     })),
   ];
-  // The name of a change is part of the key of its random streams.
+  // These names must stay as they are, because they seed the random streams of the test rollouts.
   const names = tests.map((_, i) => `trial_${i}_of_advice`);
   const patch = tests.map(({ to, first }, i) => [
     `changes.${names[i]}`,
@@ -127,7 +127,8 @@ function stoppedRollouts(
     ...old.rollouts.flatMap((count, change) =>
       now.rollouts[change] < KEPT_SHARE * count ? describe(change) : [],
     ),
-    // A drain that is given up skips its host or stops its instances by force, and the rollout goes on.
+    // A rollout still completes if it gives up a drain, by skipping the host or forcing its instances off.
+    // Abandoned drains are therefore counted separately.
     ...(KEPT_SHARE * now.drainsGivenUp > old.drainsGivenUp ? [{ reason: "drains no longer complete" }] : []),
   ];
 }

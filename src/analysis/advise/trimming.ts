@@ -31,7 +31,8 @@ export async function withNeededWorkloadsOnly(
     targetAndSloServices(before.model).map((service) => [service, groupsServing(before.model, service)]),
   );
   const direct = groups.filter(({ index }) => [...serving.values()].some((each) => each.has(index)));
-  // The own downtime of a webhook or a management plane says little about its effect on a service.
+  // Workloads that matter only indirectly, such as a webhook or a management plane, are always kept. Their
+  // own downtime says little about their effect on a service.
   const indirect = candidate.subjects.filter((subject) => !direct.some(({ label }) => label === subject));
   const gains = direct.length > 0 && (await ownGains(screening, change, direct));
   if (!gains) return change;

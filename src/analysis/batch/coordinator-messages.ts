@@ -20,7 +20,7 @@ export interface CoordinatorTask {
 
 export interface CoordinatorFailure extends TaskFailure {
   readonly isAboutResults: boolean;
-  /** The code of a system error. */
+  /** The code of a system error, such as ENOSPC. */
   readonly code: string;
 }
 

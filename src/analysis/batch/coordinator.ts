@@ -96,7 +96,7 @@ function connect(
     placements: (count) => call("placements", count),
     prescan: () => call("prescan"),
     searchUnlucky: () => call("searchUnlucky"),
-    // The workers already have the scenario's own model.
+    // The scenario's own model is not sent, because the workers already have it.
     record: (request) =>
       call("record", { ...request, model: request.model === model ? undefined : request.model }),
   };

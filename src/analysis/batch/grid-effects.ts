@@ -50,7 +50,8 @@ export async function gridEffects(runs: readonly GridRun[]): Promise<GridEffects
   const manifests = runs.map(({ result }) => result.run);
   const fewest = Math.min(...manifests.map(({ replications }) => replications.finished));
   if (fewest < SENSITIVITY_REPLICATIONS_MIN) return { parameters, services, sensitivities: [] };
-  // Replications that share a sample of uncertain parameters are not independent, so they share a group.
+  // Replications are divided into groups to estimate the sampling error. Those that share a sample of the
+  // uncertain parameters are correlated, so they must go into the same group.
   const unitOf = manifests.some(({ unknowns }) => unknowns)
     ? parameterSampleOf
     : (replication: number) => replication;

@@ -92,8 +92,8 @@ export function plannedWorkIn(
     for (const { incident } of [...paired, ...untimed]) incidents.push(incident);
     expected += count;
     alike += paired.length;
-    // Counts the unpaired outages of similar duration. If there are many, the pairs could be coincidences
-    // among ordinary failures.
+    // Counts the remaining logged outages of roughly the same duration. If there are many, the pairs above
+    // could be coincidences among ordinary failures.
     nearby += takeNearest(timed, wanted, factor * factor).length;
   }
   return {

@@ -34,9 +34,9 @@ export interface PlainRun {
 }
 
 /**
- * The size of a plain run: at most `years` simulated years, and at least `samples` parameter samples. Within
- * those limits, its budget is a `share` of the events that the importance sampling used, but no less than
- * `least` events.
+ * The size of a plain Monte Carlo run. It simulates at most `years` years, and at least `samples` parameter
+ * samples. Within those limits, it may spend the fraction `share` of the events that importance sampling
+ * used, or `least` events if that is more.
  */
 const SIZE = { years: 10_000, samples: 20, share: 0.6, least: 600_000 };
 
@@ -71,7 +71,8 @@ export class PlainRuns {
       [...quantileLevelsOf(this.#seed, `siteFactors.${key}`)].map((level) => factorAt(ranges[key], level)),
     );
     const factors = rates.map((rate, i) => ({ rates: rate, times: times[i] }));
-    // Samples with high factors cost most, so the cost is measured above the median.
+    // The cost of one replication is measured at the upper quartile of the factors, because samples with high
+    // failure rates cost most.
     const [[evaluation]] = await this.#simulate([factorsAt(ranges, 0.75)], 1);
     const cost =
       OVERHEAD.replication +
@@ -103,7 +104,8 @@ export class PlainRuns {
     const [runner, seed, start] = [this.#runner, this.#seed, performance.now()];
     const results = factors.map((): ReplicationBatch[] => []);
     const workOf = (i: number): DesignWork => {
-      // A regular run has two replications per parameter sample, so sample i is the one of replication 2i.
+      // In a regular run, two replications share each parameter sample, so replication 2i identifies sample
+      // i.
       this.#sampled[i] ??= sampledModel(this.#model, seed, 2 * i);
       return {
         runner: runner.pool.runner(withSiteFactors(this.#sampled[i], factors[i])),

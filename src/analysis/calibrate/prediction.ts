@@ -76,7 +76,8 @@ export function resampledPeriods(
   );
   const count = Math.max(PERIODS.least, Math.min(PERIODS.most, Math.floor(PERIODS.outages / most)));
   const [rateLevels, timeLevels] = [0, 1].map(() => shuffled(count, uniform));
-  // Stratifying the first arrivals makes the chance of a period without outages exact.
+  // The time of each kind of outage's first arrival is stratified across the periods, so that the share of
+  // periods without an outage is exact.
   const firstLevels = classes.map(() => shuffled(count, uniform));
   const periods = new ServiceAccumulator(0, seconds, undefined, service);
   for (let i = 0; i < count; i++) {

@@ -19,7 +19,7 @@ interface ServiceComparand {
    * seconds.
    */
   readonly rates: (run: RunAccumulator, service: number) => Float64Array;
-  /** Returns the most that an unseen failure could add to the mean of `rates`. */
+  /** Returns the most that `failure`, which never occurred in the run, could add to the mean of `rates`. */
   readonly unseen: (failure: UnseenFailure, run: RunAccumulator) => number;
 }
 
@@ -138,7 +138,10 @@ export const COMPARED_PLATFORM_METRICS = {
   stun_per_year: { label: "stun time per year", unit: "s/year", values: perYear("stun_s") },
 } satisfies Record<string, PlatformComparand>;
 
-/** Divides each replication's unmet CPU demand by the mean demand, so that the mean is a ratio of totals. */
+/**
+ * Returns each replication's unmet CPU demand, divided by the mean demand of all replications. The mean of
+ * these values is then the total unmet demand over the total demand.
+ */
 function unmetShares({ activity, replications }: RunAccumulator): Float64Array {
   const demanded =
     activity.demanded_cpu_core_s.values().reduce((sum, value) => sum + value, 0) / replications;

@@ -45,8 +45,8 @@ function hostTraits(model: Model): (string | number)[][] {
     });
   const replicated = stores.filter((store) => store.kind === "replicated");
   const all = [...hosts.keys()];
-  // A topology assigns locations both to labeled nodes and to the hypervisors from which the other nodes take
-  // their labels.
+  // Two hosts are equivalent only if every placement rule, datastore and node topology puts them in the same
+  // location.
   const topologies = clusters.flatMap(({ nodes }) => nodes?.topologies ?? []);
   for (const placeOfHost of new Set(
     [...rules, ...replicated, ...topologies].map((each) => each.placeOfHost),

@@ -69,7 +69,7 @@ export class PooledSets {
   readonly #services: number;
   readonly #inSequence: boolean;
   readonly #tested: Pick<ContingencyBatch, "size" | "sets">[] = [];
-  /** For each kind of set that has any effect, its effects by service. */
+  /** The effects on each service, for each class of equivalent failure sets that has any effect. */
   readonly #effects = new Map<string, Map<number, PooledEffect>>();
 
   /** `classOf` has the same number for the components that are equivalent. */

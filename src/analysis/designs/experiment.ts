@@ -33,8 +33,8 @@ export interface ExperimentSetup {
   /** The indexes of the services for which importance sampling is tuned. The default is all services. */
   readonly focus?: readonly number[];
   /**
-   * The lasting effects that probes found in a version of the same design with more faults. If present, no
-   * new probes run.
+   * The findings of an earlier search for lasting effects (harm that outlasts a repair), on a version of this
+   * design with more faults. If present, the search is not repeated.
    */
   readonly probed?: LastingFindings;
 }
@@ -161,7 +161,7 @@ function withOwnFaultsForced(plan: BranchPlan, model: Model): BranchPlan {
   for (const [index, { members }] of classes.entries())
     for (const stratum of [UNDISTURBED, IN_MAINTENANCE]) {
       const cell = stratum * classes.length + index;
-      // A class that the pilot does not force fails too often to need forcing, so it is left unchanged.
+      // A frequency of 0 is kept. It means that these faults occur often enough without being forced.
       if (frequencies[cell] > 0 && members.every((source) => own.has(source)))
         frequencies[cell] = Math.max(frequencies[cell], OWN_FAULT_BRANCHES / model.horizon);
     }

@@ -53,8 +53,8 @@ export class DesignPool extends WorkerPool<DesignTask, ReplicationBatch> {
   }
 
   /**
-   * Returns how many threads to start. It counts the work so far twice, because a search usually continues
-   * for many times its early work.
+   * Returns how many threads to start. The work so far is doubled as a forecast, because a search usually has
+   * much more work ahead of it.
    */
   protected override threadsWanted(): number {
     return 1 + Math.floor((2 * this.#work) / WORK_PER_THREAD);

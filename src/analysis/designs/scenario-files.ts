@@ -46,7 +46,8 @@ function withSharedRanges({ written, ranges }: Resolved): RawMap {
   const scenario: RawMap = JSON.parse(JSON.stringify(written));
   const first = new Map<string, unknown>();
   for (const range of ranges) {
-    // A range can also be part of a key, and then its map is shared.
+    // An uncertain range can also stand inside a key instead of being a value. The map that has that key is
+    // then the shared object.
     const path: KeyPath =
       valueAt(scenario, [...range.path, "unknown"]) === undefined ? range.path.slice(0, -1) : range.path;
     const key = `${range.input} ${JSON.stringify(valueAt(scenario, path))}`;

@@ -96,7 +96,8 @@ function newlyMissed({ runs, match, expected }: GateEvidence, failOn: string): s
         was?.verdict === verdict
       )
         return [];
-      // Near its target, an SLO moves into or out of "undecided" by chance alone.
+      // An SLO near its target can move into or out of "undecided" by sampling error alone, so that change
+      // does not fail the gate.
       if (isNoise && same !== undefined && [same.verdict, verdict].includes("undecided")) return [];
       return `${name} ${verdict === "missed" ? "now misses" : "is no longer shown to meet"} its SLO (${words})`;
     });

@@ -171,7 +171,8 @@ function clusterSettings(
       const limits = keysAt("clusters", cluster, "instances", group, "disruptionBudget")
         .filter((key) => BUDGET_LIMITS.includes(key))
         .map((key) => at(`disruption budget (${key})`, ["disruptionBudget", key]));
-      // A menu cannot show a list of topology keys.
+      // The anti-affinity is not offered for editing if it lists several topology keys, because the menu
+      // holds only one value.
       const isList = Array.isArray(valueAt(raw, ["clusters", cluster, "instances", group, "apart"]));
       const rule = count.value === "1" || isList ? [] : [at("anti-affinity by", ["apart"], topologies)];
       return [count, ...rule, ...limits, at("toleration of a lost node", ["tolerationSeconds"])];

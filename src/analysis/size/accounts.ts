@@ -179,7 +179,8 @@ function vmEntries(
   const source = exported
     ? sumOf(LISTED.map((kind) => amountsOf(exported[kind])))
     : minus(sumOf([...before.values()]), assumedBefore);
-  // The only VMs that a design removes are appliances of the old platform.
+  // Any VM that the design lacks must be an appliance of the old platform, such as vCenter, because a design
+  // removes no other VMs.
   const appliances = sumOf(
     [...before].map(([name, amounts]) => minus(amounts, after.get(name) ?? {})).filter(({ vms }) => vms > 0),
   );

@@ -89,7 +89,8 @@ export class DesignFamily {
       ),
       this.#stated(cluster, "storage") ? {} : storagePatch(today, moved, cluster, isOwn(cluster)),
       removeHostLimitsPatch(moved, cluster.name),
-      // A sizing accounts for stopped VMs by the totals of the exports.
+      // The key `stopped` is removed, because a sizing counts stopped VMs from the totals of the exports
+      // instead.
       moved.scenario.clusters[cluster.name].stopped
         ? { [pathText(["clusters", cluster.name, "stopped"])]: null }
         : {},
@@ -105,7 +106,8 @@ export class DesignFamily {
         ? schedulerRatio(target, cluster)
         : (vcpuRatio ??
           defaultVcpuRatio(today, current.find(({ name }) => name === cluster.name) ?? cluster));
-      // The scenario's own CPU overcommit stays if the variant states it, or if the platform does not change.
+      // The CPU overcommit is left unchanged if the variant states it, or if the scenario states it and the
+      // platform stays the same.
       const isKept =
         isStated ||
         (vcpuRatio === undefined &&

@@ -27,8 +27,8 @@ export function growthOf({ scenario, written }: Resolved, cluster: string, growt
   const vms = sumBy(groups, ({ count }) => count);
   const mean = (amount: (spec: InstanceGroupSpec) => number): number =>
     sumBy(groups, (spec) => spec.count * amount(spec)) / vms;
-  // The new VMs use the distributed datastore if there is one, because only its data affects the number of
-  // hosts.
+  // The added VMs are put on the distributed datastore if there is one, because only data on that datastore
+  // affects the number of hosts.
   const isDistributed = ({ storage = scenario.clusters[cluster].storage }: InstanceGroupSpec): boolean =>
     storage.store !== undefined;
   const stored = groups.find(isDistributed);

@@ -19,7 +19,7 @@ export function countsAfterAddingHosts(
   steps: number,
 ): HostCounts {
   const more = { ...counts };
-  // Divides `paths` by their keys, and returns the part with the lowest rank.
+  // Groups `paths` by `keyOf`, and returns the group with the lowest `rank`.
   const least = (
     paths: readonly string[],
     keyOf: (path: string) => unknown,

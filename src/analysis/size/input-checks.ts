@@ -30,7 +30,8 @@ const SUSPECTS: Readonly<Record<string, string>> = {
  * growth and no headroom.
  */
 export function failedToday(current: HostDesign): NonNullable<Sizing["today_fails"]> {
-  // A vCenter that is only assumed is no part of today's load.
+  // The management plane is removed first, because a vCenter that the import only assumed is not part of
+  // today's load.
   const unmanaged = current.model.clusters.flatMap(({ name, platform }) =>
     platform === "vsphere" ? [[pathText(["clusters", name, "management"]), "none"]] : [],
   );

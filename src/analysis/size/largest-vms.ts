@@ -29,7 +29,8 @@ function needsOf({ resolved: { scenario } }: HostDesign, sized: SizedCluster): N
     vm !== undefined && vm.keep !== false;
   const needs: Need[] = [];
   if (isKept(largest)) {
-    // A platform that overcommits memory runs a VM that is as large as its host.
+    // On a platform that overcommits memory, a VM may be as large as its host. Otherwise it must fit into
+    // what the platform leaves free.
     const overcommits = scenario.clusters[sized.name].overcommit.memory > 1;
     needs.push({
       check: "memory",
@@ -43,7 +44,7 @@ function needsOf({ resolved: { scenario } }: HostDesign, sized: SizedCluster): N
   }
   if (isKept(widest)) {
     const vcpus = widest.cpu ?? 0;
-    // The VM runs on today's hosts, which gives a lower bound on the number of threads per core.
+    // The VM runs on today's hosts, so they must have at least this many threads per core.
     const proven = Math.ceil(vcpus / sized.mostCores);
     needs.push({
       check: "CPU",
@@ -80,7 +81,8 @@ export function checkLargestVmsFit(design: HostDesign, sized: SizedCluster): Fai
   const machines = machinesOf(design, sized).filter(runsVms);
   for (const { check, name, amount, size, offeredBy } of needsOf(design, sized)) {
     const fitting = machines.filter((machine) => offeredBy(machine) >= amount).length;
-    // If the VM fits on every host, other checks already require a spare host.
+    // A VM that fits on every host needs no check here, because the other checks already require a spare
+    // host.
     if (fitting <= sized.failures && fitting < machines.length)
       return {
         check,

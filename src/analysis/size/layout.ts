@@ -157,7 +157,7 @@ export function votesPatch(design: HostDesign, sized: SizedCluster): RawMap {
   const [witness, domains] = places.length === 2 ? witnessOf(design, sized, division) : [[], {}];
   const owner = model.clusters[model.hosts[members[0].index].cluster].name;
   const { on, hosts } = resolved.scenario.clusters[owner];
-  // Without controllers every host votes, so only a witness can add a location.
+  // On a platform without controllers every host votes, so a third location can be added only as a witness.
   if (on.management?.controllers === undefined)
     return places.length === 2
       ? { ...domains, ...votersPatch(resolved, sized, [sized.name, witness].flat()) }

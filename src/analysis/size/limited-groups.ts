@@ -21,8 +21,9 @@ export function limitedGroupsOf({ scenario }: Resolved, name: string): string[] 
  * `name`.
  */
 export function removeHostLimitsPatch(target: Resolved, name: string): RawMap {
-  // An `in` that names the whole cluster lets VMs run on its controllers too, unless the controllers are
-  // dedicated and have no disks.
+  // With dedicated controllers, the restriction is replaced by the whole cluster, which is safe because they
+  // have no disks. Otherwise `in` is removed, because naming the cluster would let VMs run on its
+  // controllers.
   const { on } = target.scenario.clusters[name];
   const places = on.management?.controllers === "apart" ? name : null;
   return Object.fromEntries(

@@ -247,7 +247,7 @@ class ClusterSearch {
   async #failedCheck(counts: HostCounts): Promise<FailedCheck | undefined> {
     const byTotals = await this.#failedTotals(counts);
     if (byTotals !== undefined) return byTotals;
-    // An invalid design would have failed the totals.
+    // The cast is safe, because an invalid design has already failed the check of the totals.
     const design = this.#family.with(counts) as HostDesign;
     const byQuorum = failedQuorum(design.model, this.#cluster);
     if (byQuorum !== undefined) return byQuorum;

@@ -167,7 +167,8 @@ export function failedDisks(design: HostDesign, sized: SizedCluster): FailedChec
       check: "disk",
       reason: `The copies and free space need ${formatTerabytes(needed)}, but ${sized.failures > 0 ? "a rebuild has" : "the hosts have"} only ${formatTerabytes(left)}.`,
     };
-  // The stated disks of a host belong to the distributed datastore, if there is one.
+  // If there is a distributed datastore, the hosts' stated disk capacity belongs to it, so the local disks
+  // are not checked.
   if (holders.length > 0) return undefined;
   const cluster = clusterIn(model, sized);
   const { local } = dataOf(design, sized);

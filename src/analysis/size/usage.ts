@@ -101,8 +101,8 @@ export function balancesOf(design: HostDesign, sized: SizedCluster): ResourceBal
     subsets.flatMap(({ hosts, instances }, i) => {
       const sizeOf = (host: number): number => free.get(host)?.[resource] ?? 0;
       const largest = hosts.toSorted((a, b) => sizeOf(b) - sizeOf(a)).slice(0, failures);
-      // VMs that today's affinity rules already confine to so few hosts cannot survive the failure of those
-      // hosts, and a larger cluster would not help.
+      // A subset is skipped if today's affinity rules already confine its VMs to so few hosts that they
+      // cannot survive the failures. A larger cluster would not help them.
       if (i > 0 && hosts.length <= failures && isDoomed(instances)) return [];
       const losses = [
         ...(failures > 0 ? [{ name: pluralize(failures, "host"), hosts: new Set(largest) }] : []),

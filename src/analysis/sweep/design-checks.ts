@@ -117,7 +117,9 @@ export class DesignChecks {
   }
 }
 
-/** Returns the downtime of every service in seconds per year, or nothing if there are no replications. */
+/**
+ * Returns the downtime of every service in seconds per year, or an empty list if there are no replications.
+ */
 function downtimesOf({ services }: Model, { causes }: PointResult): number[] {
   if (causes === undefined) return [];
   const downtimes = new Map(services.map(({ name }) => [name, 0]));

@@ -25,7 +25,7 @@ const PATHS = z.object({
 });
 
 const PARAMETER = z.union([
-  // With several paths, each value is a list with an entry for each path.
+  // If a parameter sets several paths, each of its values is a list with one entry for each path.
   PATHS.extend({ values: z.array(z.unknown()) }),
   PATHS.extend({
     low: z.string(),

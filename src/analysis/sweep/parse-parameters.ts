@@ -99,7 +99,7 @@ function parseYaml(text: string): unknown {
   try {
     return document.toJS({ maxAliasCount: 0 });
   } catch {
-    // The value contains an alias.
+    // The conversion fails if the value contains a YAML alias.
     return undefined;
   }
 }

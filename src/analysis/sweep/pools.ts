@@ -23,8 +23,8 @@ interface DesignsInPool {
 }
 
 /**
- * A sweep that fits into one pool keeps it from the pilots to the last replication. A second pool would
- * compile the engine again, and would not reuse the memory of the first.
+ * The worker pools of a sweep. A sweep that fits into one pool keeps that pool from the pilots to the last
+ * replication, because new threads would repeat the JIT compilation and allocate more memory.
  */
 export class SweepPools {
   readonly #sweep: Pick<Sweep, "designOf" | "candidates">;

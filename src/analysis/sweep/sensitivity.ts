@@ -71,7 +71,8 @@ export function sensitivityOf(
       return [];
     case "table": {
       if (!isScenarioParameter(parameters[0])) return [];
-      // The scenarios and the rows of the table form a grid.
+      // With several scenarios, every row of the table runs on each of them. That is a full grid, so the
+      // scenario's main effect can be estimated.
       const tableRows = rows.length / rangeEndsOrListedValues(parameters[0]).length;
       const levels = rows.map((row) => [Math.floor(row / tableRows)]);
       return [measureRow(0, "main_effect", mainEffects(levels, outputs, counts, confidence, uniform)[0])];

@@ -24,7 +24,10 @@ interface Constraint {
 }
 
 export interface SloSearchOptions extends SelectorOptions {
-  /** Set if other design points had downtime, so that a long run without any is evidence for an SLO. */
+  /**
+   * True if other design points had downtime. That shows that downtime can occur, so many replications
+   * without any count as evidence that an SLO is met.
+   */
   readonly hasSeenDowntime?: boolean;
 }
 
@@ -98,7 +101,8 @@ export class SloSearch {
         request.design,
         values.slice(received).map((value) => value / limit),
       );
-      // Values are missing once the record of outages is full, and more replications would not add any.
+      // If the limit on stored outages was reached, further replications would yield no values, so the test
+      // gives up on this design.
       if (values.length < observations.replications) test.giveUp(request.design);
     }
   }

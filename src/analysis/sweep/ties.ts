@@ -55,8 +55,8 @@ function mayBeEqual(lowest: PointResult, other: PointResult, service: number, co
   const [low, high] = [lowest, other].map(({ services }) => services[service]);
   const [own, rival] = [low, high].map(({ metrics }) => metrics.downtime_per_year);
   const isPaired = lowest.groupCounts.length > 1 && String(lowest.groupCounts) === String(other.groupCounts);
-  // Only the replications of the first stage are paired, so after a further stage the designs' own intervals
-  // can be more precise.
+  // Separate intervals decide first. They can be narrower than the paired one, which uses only the
+  // replications of the first stage.
   if (own.upper < rival.lower) return false;
   if (!isPaired) return true;
   if (isWidenedForLastingEffects(low.metrics.availability) && own.upper >= rival.estimate) return true;

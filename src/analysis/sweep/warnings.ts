@@ -82,7 +82,8 @@ function merged(
   const designs = found.map(({ design }) => design.number);
   return {
     ...warning,
-    // Release 0.6.0 listed the designs of these warnings among their figures.
+    // These warnings also list their designs among their figures, because scripts written for release 0.6.0
+    // read them there.
     ...(kindOf(warning) === "root cause" && { figures: { ...warning.figures, designs: designs.join(",") } }),
     message: sentences.join(" "),
     designs,

@@ -70,7 +70,7 @@ export class Acceptance {
       if (instance === undefined || !isMatched(namesOf(instance))) continue;
       this.#dispensable.add(index);
       this.#ignored.add(instance.name);
-      // A pattern that matches only one pod does not cover the others of its workload.
+      // The whole workload is ignored only if a pattern matches more than the pod's own name.
       if (isMatched(namesOf(instance).slice(1))) this.#ignored.add(workloadNameOf(instance));
     }
     const needed = new Map<string, Part>();
@@ -82,7 +82,8 @@ export class Acceptance {
       if (isMatched(spellingsOf(name)) || hasOnlyIgnoredPods) this.#ignored.add(name);
       else needed.set(`service ${index}`, { kind: "service", index });
     }
-    // The loop also visits what it adds to the map.
+    // Iterating over a Map also visits the entries that are added meanwhile, so this follows indirect
+    // dependencies too.
     for (const part of needed.values()) {
       const { startNeeds = [] } =
         (part.kind === "instance" && model.groups[model.instances[part.index].group].workload) || {};

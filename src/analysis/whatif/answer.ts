@@ -135,7 +135,9 @@ export interface WhatIfRoll {
   readonly duration_s: number | null;
   /** The largest tested `parallel` for which the roll is safe, or null if there is none. */
   readonly largest_parallel: number | null;
-  /** The values of `parallel` that were tested. Those below the largest safe one need no test. */
+  /**
+   * The values of `parallel` that were tested. The search goes downward and stops at the first safe value.
+   */
   readonly tested_parallel: readonly number[];
   /** False if some values above `largest_parallel` were not tested. */
   readonly tested_all: boolean;

@@ -39,8 +39,9 @@ export function withoutAssumedHarms(
 }
 
 /**
- * Adds the exposures that only the better case of an assumption has, such as two members of etcd that restart
- * on one host. `failing` has the indexes of the questions with a failure.
+ * Adds the losses of redundancy that occur only if an assumption is false. For example, if HA may break an
+ * anti-affinity rule, two members of etcd can restart on one host. `failing` has the indexes of the questions
+ * with a failure.
  */
 export function withPossibleExposures(
   site: LiveSite,

@@ -31,7 +31,7 @@ export function checkScopeOf(
     ]),
   );
   return {
-    // A switch or a power feed holds no hosts, but can affect any.
+    // A target without hosts, such as a switch or a power feed, can affect any cluster, so all are in scope.
     clusters: named.size === 0 ? clusters : clusters.filter((_, cluster) => named.has(cluster)),
     hasDrains: questions.some((question) => drainedBy(question).length > 0),
   };
@@ -81,7 +81,8 @@ export function nextStepsOf({ clusters }: CheckScope, gaps: readonly SiteGap[]):
   const open = new Set(gaps.flatMap(({ hasRemedy, check = "inventory" }) => (hasRemedy ? [] : check)));
   const tables = [...new Set([...clusters.map(({ table }) => table), ...Object.values(CHECK_TABLES)])];
   return [...open].flatMap((name) => {
-    // The gap can belong to a platform above or below the one that the question names.
+    // The tables of all platforms are searched, because a question about Kubernetes can leave a check of its
+    // hypervisors undecided, and the reverse.
     const { topic, input } = tables.find(({ checks }) => name in checks)?.checks[name] ?? {};
     return topic === undefined ? [] : `The check of ${topic} needs ${input}.`;
   });

@@ -46,7 +46,8 @@ export function verdictOf(findings: readonly WhatIfFinding[], unknowns: readonly
 
 /** Returns a key that is equal for findings that make the same statement, even if their figures differ. */
 export function findingKey({ kind, subject, text, workload, down_s, checks = [] }: WhatIfFinding): string {
-  // One subject can have several remarks of one check, whose wording does not depend on the seed.
+  // One subject can have several remarks from the same check. Their texts tell them apart, and are the same
+  // with every seed.
   if (kind === "noted" && workload === undefined && down_s === undefined && checks.length > 0) return text;
   // The checks distinguish several remarks about one VM. They are left out for a harm to a VM, whose reason
   // can differ between seeds.
@@ -78,7 +79,10 @@ function lengthOf({ down_s }: WhatIfFinding): number {
   return down_s ?? Number.MAX_VALUE;
 }
 
-/** Keeps one gap for each sentence, which is that with the longest harm. */
+/**
+ * Merges the gaps of all seeds. Among gaps with the same text, it keeps the one whose possible harm lasts
+ * longest.
+ */
 function combinedGaps(outcomes: readonly SeedOutcome[]): SiteGap[] {
   const harmOf = ({ harm }: SiteGap): number => (harm ? lengthOf(harm) : 0);
   return grouped(

@@ -15,7 +15,7 @@ export function contextOf(
   const scope = checkScopeOf(site, questions);
   const rebooted = questions.flatMap(({ reboots = [] }) => reboots.flatMap(({ hosts }) => hosts));
   const kinds = new Set(rebooted.map((host) => machineKindOf(site, host)));
-  // With several clusters, the oldest export counts.
+  // With several clusters, the answer reports the time of the oldest export.
   const time = Math.min(...site.clusters.flatMap(({ newestTime }) => newestTime ?? []));
   return {
     already: alreadyBroken(site),
@@ -47,7 +47,8 @@ function missingInputsOf(checks: readonly WhatIfCheck[]): string[] {
 }
 
 function alreadyBroken({ hosts, instances, brokenStaticPods }: LiveSite): string[] {
-  // A KubeVirt node is both a hypervisor and a Kubernetes node.
+  // A set removes duplicates, because the model has a KubeVirt node both as a hypervisor and as a Kubernetes
+  // node.
   const sentences = new Set<string>();
   for (const { name, broken, closed } of hosts) {
     const state = broken ?? closed;

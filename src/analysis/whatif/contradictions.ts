@@ -9,7 +9,10 @@ import { finding } from "./answer.ts";
 import { isUp, type ProbeState } from "./probe-state.ts";
 import type { LiveSite, SiteGap } from "./site.ts";
 
-/** Call this in the live state, before any question. */
+/**
+ * Returns a gap for each service or VM that works according to the exports, but is down in the model. Call
+ * this in the live state, before any question.
+ */
 export function contradictionGaps(probe: ProbeState): SiteGap[] {
   return [...serviceGaps(probe), ...vmGaps(probe.site)];
 }
@@ -35,7 +38,8 @@ function serviceGaps(probe: ProbeState): SiteGap[] {
 /** Returns the hosts and instances of a service, without those of the reported services that it calls. */
 function membersOf({ model, services }: LiveSite, service: number): Part[] {
   const found = new Map<string, Part>([[`service ${service}`, { kind: "service", index: service }]]);
-  // The loop also visits what it adds to the map.
+  // Iterating over a Map also visits the entries that are added meanwhile, so this follows indirect
+  // dependencies too.
   for (const outer of found.values())
     for (const part of partsOfTerms(model, outer))
       if (part.kind !== "service" || !services.has(part.index)) found.set(`${part.kind} ${part.index}`, part);
@@ -48,7 +52,10 @@ function workingHostOf({ model, instances }: LiveSite, { kind, index }: Part): n
   return instances[index]?.state === undefined ? model.instances[index].beginsOn?.[0] : undefined;
 }
 
-/** A hypervisor whose agent is down is listed as down too, although its VMs can still run. */
+/**
+ * Returns a gap for each running VM on a host that is listed as down. Only the host's agent may be down, in
+ * which case the VM really runs.
+ */
 function vmGaps({ model, hosts, instances }: LiveSite): SiteGap[] {
   return instances.flatMap((vm, index) => {
     const host = model.instances[index].beginsOn?.[0];

@@ -1,4 +1,7 @@
-/** Prepares the drain or failure of a hypervisor, with the steps that only a live site has. */
+/**
+ * Prepares the drain or failure of a hypervisor with the steps that only `whatif` simulates, such as powering
+ * off agent VMs and moving copies of data.
+ */
 import { NONE } from "../../kernel/none.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import { finding, type WhatIfFinding } from "./answer.ts";
@@ -8,7 +11,8 @@ import type { ProbeState } from "./probe-state.ts";
 export function stopUnmovedVms({ site, simulation }: ProbeState, host: number): void {
   for (const vm of simulation.context.state.instancesOn(host)) {
     const { stops, isAgent } = site.instances[vm] ?? {};
-    // The engine applies run strategies.
+    // A VM that stays off because of its KubeVirt run strategy (the check `automation`) is left to the
+    // engine.
     if ((stops && stops.check !== "automation") || isAgent) simulation.mechanisms.instances.powerOff(vm);
   }
 }
@@ -37,7 +41,7 @@ export function moveNeededCopies(
   const { model, state } = simulation.context;
   if (!site.clusters[model.hosts[host].cluster].movesCopies) return { seconds: 0, findings: [] };
   const { replicas } = simulation.mechanisms.volumes;
-  // A host with any load is no target, which excludes this one and those that are already drained.
+  // `hostFor` skips hosts with a load of 1 here, which excludes this host and those that are already drained.
   const load = Int32Array.from(state.draining).fill(1, host, host + 1);
   let seconds = 0;
   for (let replica = replicas.firstOn[host], next = NONE; replica !== NONE; replica = next) {

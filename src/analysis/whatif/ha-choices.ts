@@ -1,6 +1,6 @@
 /**
- * Words the unsuitable choices of Proxmox VE's HA. They are unknowns, because no export shows whether HA uses
- * its default scheduler.
+ * Reports the cases in which Proxmox VE's HA would move a guest to a node that cannot run it. They make the
+ * verdict unknown rather than unsafe, because no export shows whether HA uses its default scheduler.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { ProbeState } from "./probe-state.ts";
@@ -21,7 +21,7 @@ export function haChoiceGaps(probe: ProbeState): SiteGap[] {
       text: `HA may move ${name} to ${site.hosts[host].name}, which ${problem}. By default, HA chooses only by priority and by the number of guests.`,
       check,
       instances: [vm],
-      // A guest that does not fit can harm the others on its new node.
+      // The chosen node is affected too, because a guest that does not fit can harm the other guests there.
       hosts: [host],
       isHaChoice: true,
     };

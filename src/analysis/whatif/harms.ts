@@ -31,7 +31,7 @@ function harmsToQuorums(probe: ProbeState): WhatIfFinding[] {
     const part = parts.of({ kind: "quorum", index });
     if (!isInterrupted(probe, part)) return [];
     const outage = interruption(probe, part, `The quorum of ${name}`);
-    // A quorum of pods belongs to an application, and any other to a control plane.
+    // A quorum of pods is reported as an outage of its workload. Any other quorum belongs to a control plane.
     const [{ kind, index: member }] = members;
     const pod = kind === "instance" ? probe.site.instances[member] : undefined;
     return pod?.workload
@@ -90,7 +90,8 @@ function interruption(
  */
 function interruptedDependency(probe: ProbeState, service: number): string | undefined {
   const { model, parts } = probe.simulation.context;
-  // The loop also visits what it adds to the set, which makes it a breadth-first search.
+  // Iterating over a Set also visits the entries that are added meanwhile, which makes this a breadth-first
+  // search.
   const reached = new Set([service]);
   for (const each of reached)
     for (const part of model.services[each].terms.flatMap((term) => term.parts))
@@ -128,7 +129,7 @@ function harmsToPod(probe: ProbeState, replica: number, wasDrained: boolean): Wh
   const findings: WhatIfFinding[] = fate
     ? [{ ...podFinding("stranded", pod, fate.messageSuffix, fate.check), ...(accepted && { accepted }) }]
     : [];
-  // The remaining losses occur only if the pod is deleted.
+  // The findings below, about lost data, apply only if the pod was deleted.
   if (!isDeleted) return findings;
   if (erases) findings.push(podFinding("erased", pod, erases.messageSuffix, erases.check));
   else if (emptyDir === "store")
@@ -210,7 +211,8 @@ function harmsToVm(probe: ProbeState, vm: number, wasDrained: boolean): WhatIfFi
   const { erases, stops, notRestarted } = exported;
   const loss =
     erases && recorder.lost.has(vm) ? [finding("erased", name, erases.messageSuffix, [erases.check])] : [];
-  // A VM that the platform leaves off stays down, even if the simulated responders start it.
+  // If the platform does not restart the VM, it is reported as staying down, even if the simulated responders
+  // have started it.
   const isLeftOff = recorder.lost.has(vm) && (wasDrained ? stops : notRestarted) !== undefined;
   const preemption = whyPreempted(probe, vm);
   if (isLeftOff || recorder.downSince.has(part)) {

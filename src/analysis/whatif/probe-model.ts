@@ -15,7 +15,7 @@ import type { LiveSite } from "./site.ts";
 
 /** The scripted events that act on one host or node, as indexes into the model's script. */
 interface HostEvents {
-  /** Only a Kubernetes node has a cordon. */
+  /** The event that cordons a Kubernetes node. It is absent for a hypervisor. */
   readonly cordon?: number;
   readonly drain: number;
   readonly fail: number;
@@ -114,7 +114,7 @@ function rulesOfLimits({ model, limits }: LiveSite): Rule[] {
 function addHostEvents(builder: InjectionBuilder, { hosts, clusters }: Model, host: number): HostEvents {
   const { cluster, nestedIn } = hosts[host];
   const part = { kind: "host", index: host } as const;
-  // A node that is a VM fails with its machine, so that the hypervisor can react.
+  // For a node that is a VM, the event fails the VM itself, so that the hypervisor can react.
   const fail =
     nestedIn === undefined
       ? builder.addFailure(part)
@@ -137,8 +137,8 @@ function withoutOwnActivity(cluster: Cluster): Cluster {
   return {
     ...cluster,
     overload: undefined,
-    // Turn off admission control except for dedicated failover hosts, because what VMs claim in this model is
-    // not their reservations. The live site checks admission control separately.
+    // Admission control is turned off, except for dedicated failover hosts, because this model uses the VMs'
+    // reservations to represent their real memory use. `whatif` checks admission control separately.
     admission: {
       ...cluster.admission,
       policy: cluster.admission.policy === "dedicated" ? "dedicated" : "none",

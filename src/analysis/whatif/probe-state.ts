@@ -41,7 +41,8 @@ export function hasOnlyPaused({ simulation, recorder }: ProbeState, vm: number):
 /** Returns whether a host, an instance or a domain is up now. */
 export function isUp({ site, simulation }: ProbeState, { kind, index }: Part): boolean {
   const { state } = simulation.context;
-  // Any other domain stands for a witness outside the cluster, which is taken to be up.
+  // A domain is down only if it represents a broken static pod. Any other one that is asked about is a
+  // witness outside the cluster, which is assumed to be up.
   if (kind === "domain") return !site.brokenStaticPods.some(({ domain }) => domain === index);
   return kind === "host" ? state.isServing(index) : state.available[index] === 1;
 }

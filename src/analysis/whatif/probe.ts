@@ -156,11 +156,11 @@ export class SiteProbe {
    * the exports.
    */
   #restoreLiveState({ reboots = [] }: WhatIfQuestion): SiteGap[] {
-    // Trying no failures has no effect other than restoring the state.
+    // `tryFailure` begins by restoring the saved state, so calling it without failures does only that.
     this.#simulation.tryFailure([], 0);
     const { gaps, unfitting } = pendingPodGaps(this.#state);
     this.#contradictions ??= contradictionGaps(this.#state);
-    // A Pending pod that fits nowhere now competes for the room on a node that returns.
+    // A Pending pod that fits nowhere now is queued, so that it competes for the room on a rebooted node.
     if (reboots.length > 0)
       this.#simulation.intervene(({ kubernetes }) => {
         for (const pod of unfitting) kubernetes?.scheduler.add(pod);

@@ -84,7 +84,8 @@ function nodeRefusals({ site, simulation }: ProbeState, replica: number): HostRe
   return ranking.refusals(pod).flatMap((refusal, position) => {
     if (refusal === undefined) return [];
     const node = nodes[position];
-    // The probe cordons every closed node, so only the exports can tell a taint from a real cordon.
+    // The simulation represents every closed node as cordoned, so the real reason, such as a taint, comes
+    // from the exports.
     const { closed } = site.hosts[node];
     if (refusal === "cordoned" && closed) return stateRefusal(closed);
     if (refusal === "not permitted" && site.instances[replica]?.outOfReach?.has(node))

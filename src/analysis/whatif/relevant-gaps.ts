@@ -53,7 +53,8 @@ export function relevantGaps(
   const disturbed = disturbedInstances(probe);
   const drained = new Set(drains.flatMap(({ hosts }) => hosts));
   const named = new Set([...drains, ...failures].map(({ domain }) => domain));
-  // The recorder misses the failure of a host that was down already.
+  // The failed hosts are listed explicitly, because the recorder sees no failure of a host that was already
+  // down.
   const failed = new Set(failures.flatMap(({ hosts }) => hosts));
   const isLost = (host: number): boolean => failed.has(host) || recorder.downSince.has(host);
   return gaps.filter(({ hosts, instances, domains, needsAll, step }) => {

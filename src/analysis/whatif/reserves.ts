@@ -1,6 +1,6 @@
 /**
- * Checks that a question leaves enough hosts in each set that must keep some, such as the hosts with the
- * replicas of a volume.
+ * Checks that a question does not take too many hosts out of a set that must partly stay up, such as the
+ * hosts with the replicas of one volume.
  */
 import { finding, type WhatIfFinding } from "./answer.ts";
 import type { HostReserve, LiveSite, SiteGap } from "./site.ts";

@@ -36,7 +36,7 @@ export interface CheckedFact {
 export interface SiteWorkload {
   readonly namespace: string;
   readonly name: string;
-  /** "Pod" is a pod without a controller. */
+  /** The kind of the workload's controller, or "Pod" for a pod that has none. */
   readonly kind: "Deployment" | "StatefulSet" | "DaemonSet" | "Job" | "Pod";
   /**
    * The instance group of the pods. Each pod of a Job has a separate group, because the requests of such pods
@@ -99,7 +99,10 @@ export interface SiteInstance {
   readonly isAgent?: boolean;
   /** Why a drain does not move the VM by itself, as a clause such as "DRS is off in prod". */
   readonly whyManual?: string;
-  /** What binds the VM to some hosts, such as "the rule licenses". */
+  /**
+   * Phrases for the rules that bind the VM to some hosts. For a rule named licenses, the phrase is "the rule
+   * licenses".
+   */
   readonly rules?: readonly string[];
 }
 
@@ -163,7 +166,10 @@ export interface HostReserve<Host = number> {
    * only once one of its hosts has failed.
    */
   readonly step?: "drain" | "failure";
-  /** What follows from taking more hosts: a kind of finding, or an unknown. */
+  /**
+   * The result if more than `spare` hosts are out of service: a blocked drain, an outage, or an unknown
+   * verdict.
+   */
   readonly outcome: "blocked" | "interrupted" | "unknown";
   readonly subject: string;
   readonly messageSuffix: string;
@@ -171,7 +177,7 @@ export interface HostReserve<Host = number> {
 
 /** Something that the exports leave open, and for which `whatif` assumes the worse case. */
 export interface SiteAssumption {
-  /** The check whose findings can rest on it. */
+  /** The platform check whose findings may be due only to this assumption. */
   readonly check: CheckName;
   /** The condition under which the assumption is false, worded as the clause that follows "unless". */
   readonly unless: string;
@@ -220,13 +226,13 @@ export interface SiteGap extends GapComponents {
    * in `blocking.ts` decides.
    */
   readonly mayBlock?: boolean;
-  /** What a remark is about, if that is not its first host. */
+  /** The name of the component that a remark is about. The default is the first of `hosts`. */
   readonly subject?: string;
   /** True if the gap cannot change the verdict, and is only listed as a finding of the kind "noted". */
   readonly isRemark?: boolean;
   /** True if the gap is about an unsuitable node that Proxmox VE's HA may choose. */
   readonly isHaChoice?: boolean;
-  /** The harm that the gap makes possible, if it stands for an assumption. */
+  /** For a gap that arises from a cautious assumption, the harm that occurs if the assumption is true. */
   readonly harm?: WhatIfFinding;
 }
 

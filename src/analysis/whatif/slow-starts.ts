@@ -1,6 +1,6 @@
 /**
- * Doubts the length of an outage if a live pod took longer to start than the simulation assumes. That time
- * can include an image pull or the setup of a node, so it is only evidence.
+ * Flags outages that may last longer than simulated, because a live pod took longer to start than the model
+ * assumes. The observed time is no proof, because it can include an image pull or the setup of a node.
  */
 import { valueAt } from "../../kernel/distributions.ts";
 import { partsUnder } from "../../model/structure/terms.ts";
@@ -10,7 +10,10 @@ import { workloadNameOf } from "./harms.ts";
 import type { ProbeState } from "./probe-state.ts";
 import type { SiteGap } from "./site.ts";
 
-/** Returns a gap for each service among the `harms` that waited for such a pod. */
+/**
+ * Returns a gap for each interrupted service in `harms` that waited for a pod whose real start was slower
+ * than the simulated one.
+ */
 export function slowStartGaps({ site, recorder }: ProbeState, harms: readonly WhatIfFinding[]): SiteGap[] {
   const { model, instances } = site;
   const slow = [...recorder.displaced].flatMap((replica) => {

@@ -4,15 +4,15 @@
  */
 
 /**
- * What becomes of a check in an imported scenario:
- * - "obeyed": it is a lasting property, which the simulation obeys.
- * - "momentary": it is a state of the moment, which only `whatif` applies.
+ * How the yearly simulation of an imported scenario treats a check:
+ * - "obeyed": it concerns a lasting property, which the simulation obeys.
+ * - "momentary": it concerns the state at export time, which only `whatif` applies.
  * - `{ gap }`: the simulation ignores it, and the import reports the gap with that public name.
  * - "gaps": the import reports each kind of fault as a gap of its own.
  */
 export type SimulatedAs = "obeyed" | "momentary" | "gaps" | { readonly gap: string };
 
-/** The gap that names the VMs with a restriction that only `whatif` applies. */
+/** Marks a check that only `whatif` applies. The import lists the affected VMs in a gap of this name. */
 export const UNSIMULATED: SimulatedAs = { gap: "unsimulated-checks" };
 
 export interface CheckDefinition {
@@ -24,7 +24,7 @@ export interface CheckDefinition {
   readonly input: string;
   /** The vendor's name for the refusal, or where the vendor describes it. */
   readonly source: string;
-  /** Set for every check of a hypervisor. */
+  /** How a yearly simulation treats the check. Every check of a hypervisor has this field. */
   readonly simulation?: SimulatedAs;
   /** True if the check cannot change the outcome of a failure. */
   readonly isDrainOnly?: boolean;

@@ -206,7 +206,10 @@ export const NO_RESTART = noRecovery(
   true,
 );
 
-/** The times of pkg/controller/podgc, with its quarantine of 40 s, and of the attach-detach controller. */
+/**
+ * The delays that follow the deletion of a Node: those of the pod garbage collector (pkg/controller/podgc),
+ * with its quarantine of 40 s, and of the attach-detach controller.
+ */
 const NODE_DELETION = { preparation: "0s", podRemoval: "40s..80s", forcedDetach: "6m" };
 
 /**

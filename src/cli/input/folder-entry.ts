@@ -24,12 +24,14 @@ export interface YamlFileKind {
 export function kindOfYamlFile(file: string): YamlFileKind {
   const text = unlessInvalid(() => readInputFile(file, SCENARIO_MAX).toString());
   if (text === undefined) return { isScenario: true };
-  // Kubernetes objects may be templates with invalid YAML, and a kubeconfig has the key `clusters`.
+  // Kubernetes objects are ruled out before parsing. They could pass for a broken scenario, because a
+  // template can be invalid YAML, and a kubeconfig has the key `clusters`.
   if (/^apiVersion:/m.test(text) && /^kind:/m.test(text)) return { isScenario: false };
   const data = unlessInvalid(() => parseRaw(text, file).data);
   if (data === undefined) {
     const hasSyntaxError = unlessInvalid(() => parseYaml(text, file).document.errors.length > 0);
-    // Text in UTF-16 has null characters, which hide its keys.
+    // A file with null characters counts as a possible scenario, because it may be in UTF-16, where its keys
+    // cannot be matched.
     return { isScenario: hasSyntaxError || text.includes("\0") || SCENARIO_KEY_LINE.test(text) };
   }
   const isScenario = SCENARIO_KEYS.some((key) => Object.hasOwn(data, key)) && !isComposeFile(data);

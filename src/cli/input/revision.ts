@@ -58,7 +58,7 @@ export function scenarioAtRevision(
   const read = (start: string, maxBytes: number, check?: (path: string) => void): Buffer | undefined => {
     for (let links = 0, path = start; links < LINKS_MAX; links++) {
       check?.(path);
-      // A file outside the repository has only one version.
+      // A file outside the repository has no history, so its current content is used.
       if (!isInFolder(repository.root, path)) return readReferencedFile(path, file, maxBytes);
       const entry = entryAt(tree, path, maxBytes);
       if (typeof entry !== "string") return entry;
@@ -131,7 +131,8 @@ function entryAt(
 /** Returns the file's former path according to Git's rename detection, or undefined if the file is new. */
 function formerPathOf({ repository, id }: RevisionTree, path: string): string | undefined {
   const name = relative(repository.root, path).split(sep).join("/");
-  // A file that Git ignores would count as new in every pull request, and so would never be compared.
+  // A file that Git ignores is refused, because it would count as new in every pull request, and so would
+  // never be compared.
   if (repository.text("ls-files", "--others", "--ignored", "--exclude-standard", "--", name))
     throw new UnreadableFileError(
       "Git ignores this file, so it has no earlier version; commit it, or check it with quorate run",

@@ -24,7 +24,7 @@ function addFolder(folder: string, folders: readonly string[] = []): string[] {
   try {
     if (statSync(folder).isDirectory()) return [...folders, folder];
   } catch {
-    // A folder that cannot be read gets the same error.
+    // A folder that cannot be read gets the same error as one that does not exist.
   }
   throw new InvalidArgumentError("Specify a folder that exists.");
 }

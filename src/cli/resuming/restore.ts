@@ -57,8 +57,8 @@ export function restore(folder: string, request: Request, given: ResumeArguments
 }
 
 /**
- * Returns the gate request if `request` is a gate of release 0.4.0, which stored a gate as a plain comparison
- * of one file under the names "before" and "after".
+ * Recognizes a request for `compare --against` that release 0.4.0 stored as a plain comparison of one file,
+ * under the names "before" and "after". Returns it as a gate request, or undefined for any other request.
  */
 function unmarkedGate({ quorate, scenarios: [before, after, third] }: Request): GateRequest | undefined {
   const { file = SCENARIO_FILE, variant } = before;

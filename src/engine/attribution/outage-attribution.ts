@@ -57,8 +57,8 @@ export class OutageAttribution {
   private readonly downCount: Int32Array;
   private readonly sectors: Sectors;
   /**
-   * The services that are down, in one list per sector. An extra list at the end holds the services that do
-   * not belong to exactly one sector.
+   * The services that are down, in one list per sector (a set of clusters that affect each other). An extra
+   * list at the end holds the services that do not belong to exactly one sector.
    */
   private readonly down: ShortLists;
   /**
@@ -72,7 +72,7 @@ export class OutageAttribution {
   private readonly phases: Float64Array;
   /** For each service, the time in seconds up to which its downtime has been attributed. */
   private readonly attributedUntil: Float64Array;
-  /** For each list in `down`, the time at which the downtime of all its services was last attributed. */
+  /** For each list in `down`, the time up to which the downtime of all its services has been attributed. */
   private readonly settledAt: Float64Array;
   /**
    * The services that can depend on each instance, indexed by component number. The entry is undefined for

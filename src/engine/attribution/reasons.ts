@@ -124,8 +124,8 @@ export class Reasons {
   /** For each quorum member, the incident that cut it off from the rest of its group, or -1. */
   readonly severedBy: Int32Array;
   /**
-   * Holds 1 for each cluster that has yet to detect that some of its instances are running on the losing side
-   * of a partition.
+   * Holds 1 for each cluster that has not yet detected that some of its instances still run on the side of a
+   * partition that has lost the cluster.
    */
   readonly detectsGhosts: Uint8Array;
   /** Holds 1 for each running host whose missing heartbeats have not timed out yet. */

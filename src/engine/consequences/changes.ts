@@ -1,4 +1,7 @@
-/** The reactions to the steps of planned changes. No reaction here reads what another one writes. */
+/**
+ * Defines the reactions to the steps of planned changes. Their order does not matter, because none reads what
+ * another one writes.
+ */
 
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";

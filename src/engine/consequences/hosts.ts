@@ -30,7 +30,8 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
     cpuContended: (host) => overload.assessSoon(host),
 
     hostDeclaredDead(host) {
-      // The stopped VMs claim their room first.
+      // The stopped VMs of the lost host reserve their capacity elsewhere first, before any running VM is
+      // restarted.
       stoppedVms.hostDeclaredDead(host);
       restart.hostDeclaredDead(host);
       lostTargets.hostGivenUp(host);
@@ -55,7 +56,7 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
       hosts.refresh(host);
       renewal.stopped(host);
       commonCauses.partChanged(host, false);
-      // A bare host has no instances, and no platform watches it.
+      // A host of a cluster without instances needs none of the remaining reactions.
       if (state.isBare[host] === 1) return;
       volumes.reachabilityChanged(host);
       instances.loseAllOn(host);

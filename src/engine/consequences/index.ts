@@ -22,8 +22,9 @@ import { siteConsequences } from "./sites.ts";
 import { storageConsequences } from "./storage.ts";
 
 /**
- * Returns the event handlers of all subjects, in the order in which they run. Each event has its main handler
- * in one of the first seven subjects, and the Kubernetes and site handlers run after it.
+ * Returns all event handlers, grouped by subject, such as hosts or storage, in the order in which they run.
+ * Each event has its main handler in one of the first seven groups. The handlers for Kubernetes and for sites
+ * run after it.
  */
 export function consequences(context: Context, mechanisms: Mechanisms): EventHandlers[] {
   return [

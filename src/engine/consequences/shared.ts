@@ -1,4 +1,7 @@
-/** The reactions that several subjects share. They wake the mechanisms that wait for capacity. */
+/**
+ * Defines the reactions that several groups of event handlers share. They wake the mechanisms that wait for
+ * capacity.
+ */
 
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";

@@ -68,7 +68,8 @@ export function unplacedReasons(
     if (replication !== current) simulation.place(SEED, replication);
     current = replication;
     const refusals = simulation.mechanisms.placement.refusalsOf(instance, DEFAULT_PLACEMENT);
-    // Beside full hosts, a limit on the size of one VM is the reason that the user would not expect.
+    // If some hosts are merely full and others are too small for the VM, the size limit is reported, because
+    // the user is less likely to expect it.
     const ofSize = refusals.findLast((refusal) => SIZE_LIMITS.includes(refusal));
     return ofSize ?? refusals.at(-1);
   };

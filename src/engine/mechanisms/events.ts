@@ -27,7 +27,10 @@ export class Events extends SiteEvents {
    * every event scheduled from now on belongs to it.
    */
   incidentOpened(_cause: number, _part: number): void {}
-  /** Something has happened that only the timeline shows. `EventPhrase.on` explains the arguments. */
+  /**
+   * Records an event that appears in the timeline, but to which no mechanism reacts. `EventPhrase.on`
+   * explains the arguments.
+   */
   noted(_event: TimelineEvent, _subject: number, _at?: number): void {}
 
   /**
@@ -232,7 +235,10 @@ export class Events extends SiteEvents {
    * No host can currently start an instance. This state lasts until `instanceStarting` or `instanceRunning`.
    */
   instanceStranded(_instance: number): void {}
-  /** At a real site, HA would choose a host that refuses the instance, or no host (-1). */
+  /**
+   * The HA manager of Proxmox VE would choose a host that cannot run the instance, or finds no host (-1).
+   * Only `whatif` emits this event.
+   */
   haChoiceRefused(_instance: number, _host: number, _reason: PlacementRefusal | undefined): void {}
   /** Responders have been notified that an instance needs a manual start. */
   operatorCalled(_instance: number): void {}
@@ -290,7 +296,10 @@ export class Events extends SiteEvents {
    * requested.
    */
   migrationFailed(_instance: number): void {}
-  /** The pod that a failed migration of an instance left on a lost target is gone. */
+  /**
+   * The target pod of a failed KubeVirt migration, which was stuck on a lost node, has been removed. The
+   * instance can migrate again.
+   */
   targetPodRemoved(_instance: number): void {}
 
   /**

@@ -85,7 +85,7 @@ export class Activity extends Listener {
     this.waitingTime = new Stopwatches(engine, model.changes.length);
   }
 
-  /** Each of the following event handlers increments one counter column of the activity table. */
+  /** This handler and the following ones each increment one counter column of the activity table. */
   override readonly hostLost = () => this.count(COUNTER.host_failures);
   override readonly instanceLost = () => this.count(COUNTER.instance_failures);
   override readonly restartFailed = () => this.count(COUNTER.restarts_failed);

@@ -80,7 +80,7 @@ export function enterBranch(
   if (point.mayLast) path.keepBalancing();
   const sectors = sectorsOf(model);
   const counted = point.sectors.map((name) => sectors.names.indexOf(name));
-  // A replay may use an edited model, which can have other sectors.
+  // The sectors are looked up by name, because a replay may use an edited model in which they differ.
   if (!counted.includes(NONE)) idleOtherClusters(path, sectors, counted);
   const name = branchPoints.map(({ className, count }) => `${className} ${count}`).join("/");
   engine.streams.reseedForBranch(`${seed}|branch=${name}`, replication);

@@ -8,7 +8,10 @@ import { DIMENSIONS, type LowDiscrepancySequence, weylElement } from "./low-disc
 import { BRANCHES_PER_HALVING } from "./tuning.ts";
 
 export class BranchCountdowns {
-  /** For each branch stream, the number of branches that the current path has started. */
+  /**
+   * For each branch stream (the forced failures of one class), the number of branches that the current path
+   * has started.
+   */
   readonly counts: Int32Array;
   /** For each branch stream, the factor (1, 1/2, 1/4, ...) by which its planned frequency is multiplied. */
   readonly scales: Float64Array;

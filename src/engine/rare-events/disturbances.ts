@@ -15,7 +15,10 @@ export class ActiveFailureCounts {
   readonly failures: Int32Array;
   /** For each clock, the number of `ScheduledOutages` in progress. */
   readonly scheduled: Int32Array;
-  /** The `copyLevel` of the services' data, in a one-element array. A model with data has only one clock. */
+  /**
+   * How far the services' data is from being fully replicated (see `copyLevel` in strata.ts), in a
+   * one-element array. One value suffices, because a model with data has only one clock.
+   */
   readonly copyLevel: Int32Array;
   /** For each clock, the class of the first failure counted in `failures`. */
   private readonly firstClass: Int32Array;

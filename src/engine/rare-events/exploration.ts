@@ -66,7 +66,10 @@ export function withExploration(branches: Float64Array, cells: PlanCells, events
     const each = events / 3 / chosen.reduce((sum, cell) => sum + cost[cell], 0);
     for (const cell of chosen) extra[cell] += each;
   }
-  /** For each class, the cell in which most of its failures occur. */
+  /**
+   * For each class of failures, the cell (a pair of system state and class) in which most of its failures
+   * occur naturally.
+   */
   const usual: (number | undefined)[] = [];
   for (const cell of open)
     if (expected[cell] >= expected[usual[cell % classes] ?? cell]) usual[cell % classes] = cell;

@@ -50,7 +50,8 @@ export class LookAhead {
         this.isDegraded(service) && ofPart[parts.firstService + service].some((own) => sectors.includes(own)),
     );
     if (degraded.length === 0 || engine.queue.now >= model.horizon) return undefined;
-    // After a natural failure, the branch stops counting, because its own branches stand for that case.
+    // A branch in which a natural failure has occurred no longer counts, because its nested branches already
+    // represent that case.
     if (this.clocks.countedUntil < engine.queue.now) return undefined;
     const stride = 1 << Math.floor(this.checks / CHECKS_PER_HALVING);
     if (++this.candidates % stride !== 0) return undefined;

@@ -1,4 +1,7 @@
-/** Recognizes models in which a repair leaves no trace of the failure, so that probes can find nothing. */
+/**
+ * Recognizes models in which a repair removes every trace of a failure. They have no lasting effects, so the
+ * pilot need not search for any.
+ */
 import { EXPONENTIAL } from "../../kernel/distributions.ts";
 import type { Model } from "../../model/model.ts";
 import { sectorsOf } from "./sectors.ts";
@@ -42,7 +45,7 @@ export function isMemoryless(model: Model): boolean {
         process.lifetime.kind === EXPONENTIAL &&
         Object.entries(process).every(([key, value]) => value === undefined || FIELDS.includes(key)),
     ) &&
-    // A battery can still be empty after the repair.
+    // A ride-through reserve is memory too, because a battery can still be empty after the repair.
     [...model.hosts, ...model.domains].every(({ requirements }) =>
       requirements.every(({ after }) => !after),
     ) &&

@@ -109,7 +109,8 @@ class Prescan {
     const second = this.simulate(this.overlapsPlan(singles, first));
     const plan = this.overlapsPlan(singles, second);
     const later: Round[] = [];
-    // Further rounds also draw further placements.
+    // Each further round also samples another initial placement, so rounds are useful even if they reach no
+    // new state.
     while (later.length < OUTAGE_PRESCAN.rounds && this.canRepeat(later.at(-1) ?? second))
       later.push(this.simulate(plan));
     const rounds = later.length > 0 ? later : [second];
@@ -184,7 +185,8 @@ class Prescan {
     for (let row = 0; row < rows; row++) {
       if (columns.branch[row] === NONE) continue;
       const path = paths[columns.branch[row]];
-      // The parent has already counted an outage that began before the last forced failure.
+      // An outage that began before the last forced failure is skipped, because the parent path has already
+      // counted it.
       if (columns.start_s[row] < path.at(-1)!.time) continue;
       outages.push({
         service: columns.service[row],

@@ -284,8 +284,9 @@ export class PilotPlanner {
     const variances = (plan: BranchPlan) => branchingVariances(this.sources, pooled, plan);
     const fromPlacement: number[] = [];
     for (const { service, variance } of this.harmfulPlacements()) fromPlacement[service] = variance;
-    // Data losses and breaches vary because they occur in few branches, and the pilot's prediction
-    // understates that variance. A small round cannot measure the variance of any statistic well enough.
+    // The fraction is not reduced for data losses and breaches, because they occur in few branches and the
+    // pilot understates their variance. Nor is it reduced after a round that is too small to measure any
+    // variance.
     const firstRecovery = STATISTICS_PER_SERVICE * this.model.services.length;
     const firstUnknown = round.length < MEASURING_REPLICATIONS_MIN ? 0 : firstRecovery;
     this.branchFraction = bestBranchFraction(

@@ -32,8 +32,8 @@ import {
  */
 export interface PlanGoal {
   /**
-   * Whether a downtime below its `negligibleDowntimeForSlo` needs only the absolute precision that the floor
-   * would need.
+   * Whether a downtime below its floor (`negligibleDowntimeForSlo`) needs only the absolute precision that a
+   * downtime at the floor would need, instead of the same relative precision.
    */
   readonly hasFloors?: boolean;
   /**
@@ -51,7 +51,10 @@ export class PlanForecast {
   private readonly costs: Float64Array;
   private readonly isWary: boolean;
   private readonly isCoarse: boolean;
-  /** For each service, the downtime that is negligible in all replications of the pilot together, or 0. */
+  /**
+   * For each service, the downtime below which it needs no further precision, or 0 if it has no such floor.
+   * It is summed over all replications of the pilot.
+   */
   private readonly floors: readonly number[];
 
   /** If `isWary`, the predictions allow for outages that the pilot may have missed. */
@@ -63,9 +66,11 @@ export class PlanForecast {
   ) {
     this.isCoarse = isCoarse;
     const years = (pilot.replications * (model.horizon - model.warmUp)) / YEAR;
-    // A downtime with a price enters the costs, however far it is below the error budget.
+    // A service whose downtime has a price gets no floor, because that downtime enters the costs however far
+    // it is below the error budget.
     const isPriced = (model.cost?.downtime.length ?? 0) > 0;
-    // A run that sees no outage cannot bound the downtime, so a service that was never down has no floor.
+    // A service that was never down in the pilot gets no floor, because a run that sees no outage cannot
+    // bound its downtime.
     this.floors = model.services.map((service, i) =>
       hasFloors && !isPriced && pilot.totals[i] > 0 ? years * negligibleDowntimeForSlo(service) : 0,
     );

@@ -1,4 +1,7 @@
-/** Chooses the probes that search for lasting effects, and judges their outcomes. */
+/**
+ * Chooses the probes, which are pilot replications with one added failure, and compares them with baselines
+ * to find harm that outlasts the repair.
+ */
 
 import type { Model } from "../../model/model.ts";
 import { Parts } from "../../model/parts.ts";
@@ -39,7 +42,10 @@ export interface ProbeOutcome {
   readonly draws?: ReadonlyMap<string, DrawTally>;
 }
 
-/** The outcomes of the probes of one class, in the order of their baselines. */
+/**
+ * The results of the probes that added a failure of one class. The i-th probe has the same random numbers as
+ * the i-th baseline.
+ */
 export interface ProbedClass {
   readonly sourceClass: SourceClass;
   readonly outcomes: readonly ProbeOutcome[];

@@ -19,12 +19,13 @@ export function regularChances(model: Model): number[] {
   };
   const chanceOf = (lifetime: Distribution): number =>
     lifetime.kind === EXPONENTIAL || isNever(lifetime) ? 0 : chanceWithin(lifetime, Math.max(YEAR, horizon));
-  // With a hazard by age, the failures of one year are a Poisson process, but the years differ.
+  // If the hazard depends on age, failures within one year still form a Poisson process, but its rate differs
+  // between years.
   for (const { cause, lifetime, age } of processes)
     if (age === undefined || horizon >= 2 * YEAR) raise(cause, chanceOf(lifetime));
   for (const { cause, interval } of commonCauses) raise(cause, chanceOf(interval));
   for (const { cause, probability } of [...badChanges, ...operatorErrors]) raise(cause, probability);
-  // A failure on demand has the cause, and the calendar, of what triggers it.
+  // A failure on demand is attributed to the cause that triggers it, and follows that cause's schedule.
   const triggered = [
     ...commonCauses.flatMap(({ trigger, probability }) => (trigger ? probability : [])),
     ...processes.flatMap(({ owner, atStart }) => (atStart && owner !== "service" ? atStart.chance : [])),

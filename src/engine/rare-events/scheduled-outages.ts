@@ -13,7 +13,7 @@ import { type SourceClass, sourceClasses } from "./source-classes.ts";
 import { SCRIPT_LEAD } from "./tuning.ts";
 import { unforcedClasses } from "./unforced-classes.ts";
 
-/** Is called when a scheduled outage that concerns `sectors` begins (1) or ends (-1). */
+/** A callback for the start (1) or the end (-1) of a scheduled outage that concerns `sectors`. */
 type OutageCounter = (sectors: readonly number[], change: 1 | -1) => void;
 
 export class ScheduledOutages extends Listener {

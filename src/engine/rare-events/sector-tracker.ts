@@ -9,11 +9,17 @@ import type { Sectors } from "./sectors.ts";
 
 export class SectorTracker extends Listener {
   private readonly firstService: number;
-  /** The home sector of each component, common cause and cluster. */
+  /**
+   * For each component, common cause and cluster, the first of its sectors, whose weight applies to its
+   * failures.
+   */
   private readonly home: Int32Array;
   /** The component of each failure process. */
   private readonly ownerOf: Int32Array;
-  /** The home sector of the component that changed last, in a one-element array. */
+  /**
+   * The sector of the component that changed last, in a one-element array. An outage that begins now is
+   * assigned to it.
+   */
   private readonly latest: Int32Array;
 
   constructor({ model, engine, parts, path }: Context, { ofPart }: Sectors) {

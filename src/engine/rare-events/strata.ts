@@ -20,9 +20,12 @@ export const FIRST_FAILURE_STRATUM = 2;
 const MAX_FAILURES = 4;
 /** All states with at least this many missing copies of a service's data count as having this many. */
 const MAX_MISSING = 3;
-/** The number of missing copies at each `copyLevel`. */
+/** For each value of `copyLevel`, the number of copies of the data that are missing. */
 const MISSING_AT_LEVEL: readonly number[] = [0, 1, 1, 2, 2, 2, 3, 3, 3, 3];
-/** The number of deep strata for each class of the first failure. */
+/**
+ * The number of strata that each class of first failure gets in a model with deep strata (see
+ * `Strata.isDeep`).
+ */
 const DEEP_LAYERS = MAX_FAILURES + MISSING_AT_LEVEL.length - 1;
 
 /** The layout of the strata of one model. */

@@ -116,7 +116,10 @@ export const BRANCHES_PER_HALVING = 8;
 // crew-waits.ts
 /** Failures with fewer occurrences per replication than this may be missing from the shortest run. */
 export const RARE_PER_REPLICATION = 1 / 3;
-/** A mean wait for a crew is negligible below this share of the crew's shortest mean repair time. */
+/**
+ * A mean wait for a repair crew is negligible if it is less than this share of the crew's shortest mean
+ * repair time.
+ */
 export const NEGLIGIBLE_WAIT = 0.01;
 
 // disturbances.ts
@@ -143,8 +146,9 @@ export const MIN_POLL_SECONDS = 60;
  */
 export const MAX_OVERSAMPLING = 1e6;
 /**
- * The fewest branches per replication with which a cell is explored beyond `MAX_OVERSAMPLING`. With fewer,
- * the pilot cannot measure the states that follow, and the run would start bursts of branches in them.
+ * The fewest branches per replication that are worth spending on exploring a rare pair of system state and
+ * failure class. With fewer, the pilot cannot measure the states that follow, and the run would start bursts
+ * of branches in them.
  */
 export const BRANCHES_MIN = 0.5;
 
@@ -217,7 +221,11 @@ export const EXPLORATION = { replications: 2, rounds: 4 };
  * many in one give less variance than the same number spread over several.
  */
 export const BRANCH_EVENTS = { least: 50_000, perNominalEvent: 2 };
-/** The safeguards of the pilot's first rounds, of its further rounds, and of the final plan. */
+/**
+ * The shares of the budget that guard against harmful failures that the pilot has missed (see `Safeguards`).
+ * These apply to the pilot's first rounds, and the next two constants to its further rounds and to the final
+ * plan.
+ */
 export const EARLY_SAFEGUARDS = { evenShare: 0.5, waryShare: 0.9 };
 export const LATE_SAFEGUARDS = { evenShare: 0.2, waryShare: 0.9 };
 export const FINAL_SAFEGUARDS = { evenShare: 0.1, waryShare: 0.3 };
@@ -283,9 +291,12 @@ export const SCALE_STEP = 0.8;
  * effect to show.
  */
 export const EARLY_SHARE = 0.1;
-/** The start of the sequences that choose the member and the time of each probe. */
+/** The first value of the quasi-random sequences that choose which component a probe fails, and when. */
 export const SEQUENCE_START = 0.25;
-/** An effect is real if its mean square exceeds the variance between baselines by this factor. */
+/**
+ * A probe's effect counts as real if its mean square exceeds the variance between the baseline replications
+ * by this factor.
+ */
 export const NOISE_RATIO = 100;
 /** The minimum number of baselines from which the variance between baselines is estimated. */
 export const BASELINES_MIN = 3;
@@ -301,8 +312,8 @@ export const REGULAR_CHANCE = 0.04;
 // scheduled-outages.ts
 
 /**
- * The stratum of a scripted event begins `repairs` repair times before the event, but no more than `most`
- * seconds before it.
+ * The time before a scripted event that already counts as a scheduled outage: `repairs` times the repair
+ * time, but at most `most` seconds.
  */
 export const SCRIPT_LEAD = { repairs: 3, most: 7 * DAY };
 
@@ -365,12 +376,18 @@ export const MAX_SERVICES = 3;
 export const UNLUCKY_PLACEMENT_EXAMPLES = 3;
 
 // unseen-outages.ts
-/** The assumed probability, before any branch, that some members of a cell cause a long outage. */
+/**
+ * The prior probability that some combination of components in one cell (a pair of system state and failure
+ * class) causes a long outage that the pilot has not seen.
+ */
 export const UNSEEN_OUTAGE_PRIOR = 0.1;
-/** The assumed number of members of a class that matter to a service, as for a small quorum. */
+/**
+ * The assumed number of components in a failure class whose loss matters to a service, such as the members of
+ * a small quorum.
+ */
 export const CRITICAL_MEMBERS = 2.5;
 /**
- * A cell is assumed to have no unseen outage once its branches are expected to have hit the critical members
- * more than this many times.
+ * A pair of system state and failure class is assumed to hide no long outage once its branches should have
+ * failed the critical components more than this many times.
  */
 export const MISSES_TO_EXCLUDE = 4;

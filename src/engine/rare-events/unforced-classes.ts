@@ -50,7 +50,7 @@ function classify(model: Model): UnforcedClass[] {
   const kinds = kindsOfHosts(model);
   const sources = timedSources(model).flatMap((process, source) => {
     const { name, owner, subject, cause, lifetime, aged, repair, noticed, tested = 0 } = process;
-    // A failure at a fixed age occurs in every replication or in none.
+    // A failure with a fixed lifetime is not random: it occurs in every replication or in none.
     if (forced.has(source) || isNever(lifetime) || (lifetime.kind === FIXED && aged === undefined)) return [];
     const failures = expectedFailures(model, process);
     const repairs = process.resetBy === undefined ? mean(repair) : 0;

@@ -1,5 +1,6 @@
 /**
- * Counts the draws of failures on demand that are not forced, and raises the chance of one kind in a probe.
+ * Counts the random draws for failures on demand, such as a failed generator start, that importance sampling
+ * does not force. In a pilot replication, it can also raise the chance of one kind to measure its harm.
  */
 import { NONE } from "../../kernel/none.ts";
 import { sourceNames } from "../../model/source-numbers.ts";
@@ -11,7 +12,9 @@ import { withoutNumbers } from "./source-classes.ts";
 export interface DrawTally {
   /** The name of one such failure. */
   readonly name: string;
-  /** The failures that are simulated on the nominal path, and in branches. */
+  /**
+   * The expected failures on the nominal path (`nominal`) and in the branches (`branched`), without weights.
+   */
   nominal: number;
   branched: number;
   /** The same failures, each multiplied by the weight of its path. */

@@ -1,4 +1,7 @@
-/** Judges the harm of the failures that are neither forced nor expected often in a short run. */
+/**
+ * Estimates the harm of failures that importance sampling does not force, and that are too rare for a short
+ * run to see.
+ */
 import type { Model } from "../../model/model.ts";
 import { Parts } from "../../model/parts.ts";
 import { partsUnder } from "../../model/structure/terms.ts";

@@ -65,7 +65,8 @@ export function unluckyPlacements(model: Model): UnluckyPlacements[] {
 function worstOf(exposures: readonly number[]): number[] {
   const descending = Float64Array.from(exposures).sort().reverse();
   const median = descending[descending.length >> 1];
-  // An excess of a negligible share of the median is no extra point of failure, and may be mere rounding.
+  // An exposure that exceeds the median only negligibly is not an extra single point of failure. The excess
+  // may be a rounding error.
   const excesses = descending.map((x) => x - median).filter((excess) => excess > NEGLIGIBLE_SHARE * median);
   let negligible = NEGLIGIBLE_SHARE * excesses.reduce((sum, excess) => sum + excess, 0);
   for (const excess of excesses) {

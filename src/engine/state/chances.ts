@@ -1,6 +1,6 @@
 /**
- * Lets a probe count the draws of failures on demand that importance sampling does not force, and raise their
- * probability.
+ * Provides the probability of each failure on demand. A pilot replication can count the draws that importance
+ * sampling does not force, and raise their probability.
  */
 
 /** A source as `SourceNumbers` numbers it, or the name of a component that has no such number. */

@@ -99,8 +99,8 @@ export class CurrentSamplePath {
   }
 
   /**
-   * Whether this path is a branch that may skip demand updates and load balancing. They are still needed if a
-   * host may be overloaded.
+   * Whether this path is an importance-sampling branch that may save time by skipping demand updates and load
+   * balancing. They are still simulated while a host may be overloaded.
    */
   get isCalm(): boolean {
     return this.branch !== NONE && this.balancing[0] === 0;

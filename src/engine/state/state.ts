@@ -46,7 +46,7 @@ export class ClusterState extends HostState {
    */
   readonly reservedCpu: Float64Array;
   readonly reservedMemory: Float64Array;
-  /** The cores and bytes that stopped VMs hold on each host. */
+  /** The cores that stopped VMs occupy on each host. `heldMemory` has their bytes. */
   readonly heldCpu: Float64Array;
   readonly heldMemory: Float64Array;
   /** The configured vCPUs of all instances on each host. `allocatedMemory` holds their configured bytes. */
@@ -119,7 +119,7 @@ export class ClusterState extends HostState {
   readonly ranks: HostRanks;
   readonly totals: ClusterTotals;
   readonly rules: Rules;
-  /** Undefined if the model has no affinity groups. */
+  /** The affinity group of each instance, or undefined if the model has none. */
   readonly affinity: Affinity | undefined;
   /** The group of each instance, cached from the model to save a lookup. */
   private readonly groups: readonly InstanceGroup[];

@@ -1,4 +1,7 @@
-/** Asks the mechanism that places an instance why it finds no host. */
+/**
+ * Explains why an instance has no host, by asking the scheduler or placement mechanism that is responsible
+ * for it.
+ */
 import type { NodeRefusal } from "../../model/kubernetes.ts";
 import type { PlacementRefusal } from "../../model/placement-refusals.ts";
 import type { Mechanisms } from "../mechanisms/all.ts";

@@ -26,7 +26,10 @@ export interface Format {
   readonly unusedNote: UnusedInputCode;
   readonly knowsTable?: (table: Pick<InputTable, "file" | "sheet" | "header">) => boolean;
   readonly knowsListing?: (listing: Listing) => boolean;
-  /** Returns true if only the name of its file says what a listing is about, so equal files are no copies. */
+  /**
+   * Returns true if only the file's name says which object `listing` describes. Two such files with equal
+   * content are then not duplicates.
+   */
   readonly isNamedByFile?: (listing: Listing) => boolean;
   /**
    * Returns true for a companion item, which the format takes from any file, but only if it recognizes at
@@ -34,8 +37,8 @@ export interface Format {
    */
   readonly isCompanion?: (item: RawMap, listing: Listing) => boolean;
   /**
-   * Returns true for a listing of another format whose presence also makes this format take its companion
-   * items (see `isCompanion`).
+   * Returns true if `listing`, which another format reads, also lets this format take its companion items
+   * (see `isCompanion`).
    */
   readonly accompanies?: (listing: Listing) => boolean;
   /**

@@ -134,8 +134,8 @@ export const govc: Format = {
         noteIgnored(inventory, config, cluster);
         checkValues(inventory, config, cluster);
         addConfig(config, cluster);
-        // Only a mandatory rule of an estate can refuse a restart. `whatif` has its own way to keep the
-        // others.
+        // An imported scenario keeps HA from breaking a rule only if the rule is mandatory, so the rules are
+        // made mandatory here. `whatif` models HA's option directly instead.
         if (cluster.keepsApartOnRestart && !inventory.keepsLiveState)
           cluster.rules = cluster.rules.map((rule) =>
             rule.kind === "apart" ? { ...rule, must: true } : rule,
@@ -182,8 +182,8 @@ function addConfig(config: Config, cluster: InventoryCluster): void {
   const usual = restartSettings(config.dasConfig.defaultVmSettings?.restartPriority);
   for (const { ids, settings } of cluster.vms) {
     const own = priorities.get(ids[0]) ?? INHERITED;
-    // RVTools reports each VM's effective priority, so the cluster's default applies only if it reported
-    // none.
+    // A VM's own override in govc's output wins. Otherwise the cluster's default applies, unless RVTools has
+    // already reported a priority for the VM.
     if (own === INHERITED) {
       if (!settings.priority && !settings.recovery) Object.assign(settings, usual);
     } else Object.assign(settings, { priority: undefined, recovery: undefined }, restartSettings(own));

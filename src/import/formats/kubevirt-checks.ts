@@ -11,7 +11,8 @@ import { type CheckedCluster, launcherNeedsOf, limitByLauncher } from "./kubevir
 const ARCHITECTURE = "kubernetes.io/arch";
 const SCHEDULABLE = "kubevirt.io/schedulable";
 /**
- * A heartbeat comes every 60 s, with a jitter of up to 1.2 times that (virt-handler/heartbeat/heartbeat.go).
+ * The longest normal time between two heartbeats of virt-handler, in milliseconds: a period of 60 s, plus a
+ * jitter of up to 1.2 times that (virt-handler/heartbeat/heartbeat.go).
  */
 const HEARTBEAT_GAP_MAX = 132_000;
 /** Returns the prefix of the labels that KubeVirt gives a node for `kind`, such as `cpu-model`. */
@@ -31,7 +32,10 @@ function evictionOf({ platform }: InventoryCluster, { vm }: Pick<RunningGuest, "
   return vm.settings.eviction ?? platformDefaultsOf(platform).eviction;
 }
 
-/** Returns what a drain tries with `vm`, by the facts so far, or undefined if it can try nothing. */
+/**
+ * Returns how a drain would move `vm` off its node, given the results of the checks so far. Returns undefined
+ * if the VM blocks the drain.
+ */
 export function drainOf(cluster: InventoryCluster, vm: Vm): "migration" | "restart" | undefined {
   const eviction = evictionOf(cluster, { vm });
   if (eviction === "restart") return "restart";
@@ -192,6 +196,7 @@ function checkCpuOfMigration(
     },
     messageSuffix,
   );
-  // The VM counts as migratable, so even LiveMigrateIfPossible waits for a target.
+  // KubeVirt still reports such a VM as migratable, so even the strategy LiveMigrateIfPossible waits for a
+  // target instead of restarting it.
   if (isStuck && vm.settings.migration === undefined) addFact(vm, "cpu", "blocks", messageSuffix);
 }

@@ -38,7 +38,8 @@ export function launcherNeedsOf({ vm, guest: { spec, status } }: RunningGuest): 
   const frequency = status.topologyHints?.tscFrequency;
   const labels = [
     ...(frequency ? [TSC_FREQUENCY + frequency] : []),
-    // The name of this label depends on the release.
+    // The label of a node with the static CPU manager depends on KubeVirt's release, so both names are
+    // listed.
     ...(cpu?.dedicatedCpuPlacement ? ["cpumanager", "kubevirt.io/cpumanager"] : []),
   ];
   const resources = new Map(DEVICES.map((device) => [device, 1]));
@@ -74,7 +75,7 @@ export function limitByLauncher(checked: CheckedCluster, vm: Vm, { labels, resou
   };
   for (const [label, value] of Object.entries(labels)) {
     if (CHECKED_ELSEWHERE.test(label)) continue;
-    // A VM gets a new TSC frequency when it restarts.
+    // The TSC frequency restricts only a live migration, because a VM gets a new one when it restarts.
     const only = label.startsWith(TSC_FREQUENCY) ? "migration" : undefined;
     limit(
       { check: "host-rules", refusal: lackRefusal(`the label ${label}=${value}`), only },

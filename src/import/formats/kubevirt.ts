@@ -107,7 +107,8 @@ function addKubevirtCluster(source: HostingCluster, isOneOfSeveral: boolean, inv
   if (platform === "harvester") checkHarvester(checked, running);
   if (inventory.keepsLiveState) checkHandlers(cluster);
   const [hasNodes, hasNoClaims] = [nodes.length > 0, cluster.vms.every(({ claims }) => !claims?.length)];
-  // The other Kubernetes objects are read later, and can still supply most of these inputs.
+  // The inputs that are marked as missing here can still be supplied by the reader of workloads, which runs
+  // later.
   recordInputs(cluster, {
     pods: false,
     quotas: false,
@@ -193,7 +194,7 @@ function vmOf(guest: Guest, cluster: InventoryCluster): Vm {
 
 /** Returns the run strategy for the estate, or undefined for the default, Always. */
 function runStrategyOf({ isUnmanaged, runStrategy }: Guest): string | undefined {
-  // An instance without a VirtualMachine runs once.
+  // A VirtualMachineInstance without a VirtualMachine is never restarted, which the strategy Once expresses.
   if (isUnmanaged) return runStrategy ?? "Once";
   return runStrategy === "RerunOnFailure" ? runStrategy : undefined;
 }

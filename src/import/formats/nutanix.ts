@@ -60,7 +60,10 @@ const VM = z.object({
   protectionType: text,
 });
 
-/** The other states of a host, such as those of an HA failover, are not simulated. */
+/**
+ * The states of a Nutanix host that quorate understands. Any other, such as one of an HA failover, is
+ * reported as unknown.
+ */
 const VALUES = {
   nodeStatus: { field: "nodeStatus", values: ["NORMAL", "TO_BE_REMOVED", "OK_TO_BE_REMOVED"] },
   state: {
@@ -199,7 +202,10 @@ function checkVm(cluster: InventoryCluster, vm: Vm, listed: z.infer<typeof VM>):
   if (isLiveMigrateCapable === false) addFact(vm, "migration", "immovable", "cannot be live-migrated");
 }
 
-/** A VM that is neither on nor off is left out of the model, but may still occupy its host. */
+/**
+ * Records a doubt if `vm` is neither on nor off. Such a VM is left out of the model, but may still occupy its
+ * host.
+ */
 function checkPowerState(cluster: InventoryCluster | undefined, vm: z.infer<typeof VM>): void {
   const { name, powerState = "unknown", host } = vm;
   if (cluster === undefined || powerState === "ON" || powerState === "OFF") return;

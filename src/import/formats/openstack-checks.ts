@@ -29,8 +29,8 @@ const MIGRATABLE = /^(ACTIVE|PAUSED)$/;
 export const STOPPED_STATES = /^(SHUTOFF|SUSPENDED|SHELVED(_OFFLOADED)?|(SOFT_)?DELETED)$/;
 
 /**
- * Records the doubts and the obstacles to live migration that follow from an OpenStack server's state and
- * flavor.
+ * Records what an OpenStack server's state and flavor mean for its live migration: whether they prevent it,
+ * or leave it uncertain.
  */
 export function checkServer(
   { facts }: InventoryCluster,
@@ -81,7 +81,8 @@ export function recordHeldCapacity(
     const own = serversOn.get(host) ?? [];
     const { "vCPUs Used": vcpus = 0, "Memory MB Used": mebibytes = 0 } = hypervisors.get(host) ?? {};
     const unlisted = (kind: "cpu" | "memory", reported: number): number => {
-      // A running server of unknown size would be counted twice.
+      // If a running server's size is unknown, its share of the reported usage would be counted twice, so no
+      // usage counts as unlisted.
       const isComparable = own.every(({ vm, runs }) => !runs || vm[kind] !== undefined);
       return isComparable ? Math.max(0, reported - sumBy(own, ({ vm }) => vm[kind])) : 0;
     };

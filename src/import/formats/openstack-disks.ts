@@ -6,7 +6,10 @@ import { GIB, type InventoryCluster, type InventoryHost } from "../inventory.ts"
 import { limitHosts } from "../restrictions.ts";
 import type { NodeInventory } from "./openstack-inventories.ts";
 
-/** A host with room for a server's disks, but not for those of all servers beside it, is undecided. */
+/**
+ * Keeps each server off the hosts that lack the space for its disks. A host with room for this server, but
+ * not for all servers of the same source host, is recorded as undecided.
+ */
 export function limitByDiskSpace(
   cluster: InventoryCluster,
   inventories: ReadonlyMap<InventoryHost, NodeInventory>,

@@ -56,7 +56,8 @@ export function addInventories(
   const others = [...hypervisors.keys()].filter((host) => !found.has(host));
   const unmatched = grouped(unnamed, ({ cpu, memory }) => `${cpu.total} ${memory.total}`).flatMap(
     ([size, same]) => {
-      // Hosts of one size are interchangeable if each has an inventory, and all of those agree.
+      // Files that name no host can still be used if all hosts of one size have one, and their limits agree.
+      // It then does not matter which file belongs to which host.
       const hosts = others.filter(({ cores, memory = 0 }) => `${cores} ${memory / MIB}` === size);
       const limits = new Set(same.map(({ cpu, memory }) => limitsOf(cpu) + limitsOf(memory)));
       if (hosts.length !== same.length || limits.size > 1) return same;

@@ -108,7 +108,10 @@ export const SERVICES = listOf(
   z.object({ Binary: z.string(), Host: z.string(), Zone: text, Status: text, State: text }),
 );
 
-/** A server in an unknown state has a check of its own, in openstack-checks.ts. */
+/**
+ * The values that quorate understands in OpenStack's enumerated fields. The status of a server is not among
+ * them, because openstack-checks.ts handles unknown ones.
+ */
 export const OPENSTACK_VALUES = {
   state: { field: "State", values: ["up", "down"] },
   status: { field: "Status", values: ["enabled", "disabled"] },

@@ -180,8 +180,9 @@ function noteRatios({ cluster, inventory }: Cloud): void {
 }
 
 /**
- * Lets the servers of an estate leave their zones, unless the export says that they are pinned. The zone of a
- * server is only that of its host. `whatif` tries both cases instead.
+ * Lets servers leave their availability zones in the imported scenario, unless the export says that they are
+ * pinned. The zone that an export lists is only that of the server's current host. `whatif` tries both cases
+ * instead.
  */
 function unpinZones({ cluster, inventory }: Cloud): void {
   if (inventory.keepsLiveState || new Set(cluster.hosts.map(({ place }) => place.zone)).size < 2) return;
@@ -314,7 +315,8 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): ListedServ
   const flavors = lastOfEach(FLAVORS.in(listings), ({ ID }) => ID, "flavor", inventory);
   const all: ListedServer[] = [];
   const [unsettled, restricted]: Vm[][] = [[], []];
-  // Only `whatif` matches flavors to aggregates.
+  // A spec that selects host aggregates counts as unmodeled, except in `whatif`, which matches flavors to
+  // aggregates.
   const isUnmodeled = (spec: string): boolean =>
     PLACEMENT_SPEC.test(spec) && !(inventory.keepsLiveState && spec.startsWith(AGGREGATE_SPEC_PREFIX));
   for (const server of lastOfEach(SERVERS.in(listings), ({ ID }) => ID, "server", inventory)) {
@@ -322,7 +324,7 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): ListedServ
     const flavorName = server["Flavor Name"] ?? server.Flavor ?? "";
     const flavor =
       flavors.find(({ ID }) => ID === server["Flavor ID"]) ?? flavors.find(({ Name }) => Name === flavorName);
-    // A drain must migrate a paused server too.
+    // In `whatif`, a paused server counts as running, because a drain must migrate it too.
     const runs =
       RUNNING.test(server.Status) || (inventory.keepsLiveState === true && server.Status === "PAUSED");
     const hostName = RELEASED.test(server.Status) ? undefined : server.Host;

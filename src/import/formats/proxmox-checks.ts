@@ -19,7 +19,10 @@ export interface NodeStorage {
   readonly shared?: number | boolean;
 }
 
-/** The states are those of pve-ha-manager, in Manager.pm, NodeStatus.pm and the status API. */
+/**
+ * The values that quorate understands in Proxmox VE's enumerated fields. The HA states come from
+ * pve-ha-manager (Manager.pm, NodeStatus.pm and the status API).
+ */
 export const PROXMOX_VALUES = {
   guestHaState: {
     field: "hastate",

@@ -103,7 +103,7 @@ function recordSheets(cluster: InventoryCluster, { has, hostRows }: CheckedExpor
     "vm-state": has(SHEETS.vInfo, "connection", "faultTolerance"),
     rules: has(SHEETS.vInfo, "ruleKinds", "ruleNames"),
     "data-copies": has(SHEETS.vDatastore),
-    // This input comes from the govc output, which is read later.
+    // VM-host rules are missing from RVTools. The reader of govc's output, which runs later, can supply them.
     "host-rules": false,
   });
 }

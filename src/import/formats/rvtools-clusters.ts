@@ -35,9 +35,8 @@ function checkHost(cluster: InventoryCluster, host: InventoryHost, { hostRows, v
   // as disconnected.
   else if (vms.length > 0 && vms.every((vm) => /^disconnected$/i.test(vm.text("connection") ?? "")))
     host.state = "disconnected";
-  // A user who may not see the provider's own VMs exports fewer running VMs than the host reports, which only
-  // leaves this check undecided. If the sheet has fewer VMs even when stopped ones are counted, it was
-  // filtered.
+  // The export lists fewer running VMs than the host reports. If stopped VMs make up the difference, the user
+  // probably may not see the provider's own VMs, which earns only a remark. Otherwise rows were filtered out.
   const reported = Number(row?.text("vmCount"));
   const running = vms.filter(isPoweredOn).length;
   if (!(running < reported)) return;

@@ -68,7 +68,8 @@ function usualFactor(vms: readonly StoredVm[], details: VmDetails): number | und
     return sumBy(vms, ({ row }) => row.number("disk")) > RAW_SHARE * used ? MIRRORED : undefined;
   }
   const median = factors[(factors.length - 1) >> 1];
-  // A snapshot doubles the provisioned space, so four copies are believed only in a stretched cluster.
+  // A snapshot also doubles the provisioned space, so a factor of four counts as four copies only in a
+  // stretched cluster.
   const isStretched = new Set(cluster?.hosts.map(({ faultDomain }) => faultDomain)).size === 2;
   return median === 4 && !isStretched ? MIRRORED : median;
 }

@@ -34,7 +34,7 @@ export class DatastoreChecks {
       this.#datastoreIn(cluster, name, isLocal ? vm.host?.name : undefined).vms?.push(vm);
       if (rows.length === 1 && rows[0].text("accessible") && !isCellSet(rows[0].text("accessible")))
         addFact(vm, check, "doubt", `has files on the datastore ${name}, which is not accessible`);
-      // The storage `local` already keeps a VM on its host.
+      // A VM on local storage is already tied to its host, so it needs no further restriction.
       if (vm.settings.storage === "local") continue;
       const test = this.mountTest(running, name, check);
       if (test !== undefined) limitHosts(cluster, vm, test);

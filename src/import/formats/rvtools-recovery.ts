@@ -7,7 +7,8 @@ import { stopDrsWithoutAgents } from "./vsphere.ts";
 
 export function checkRestarts(vms: readonly RvtoolsVm[]): void {
   for (const { row, vm, cluster } of vms) {
-    // The answer already says that responders restart a VM for which HA is turned off.
+    // If HA is turned off for the VM or its cluster, `whatif` already reports that responders restart it, so
+    // only an unexpected lack of protection is recorded.
     const expectsHa = cluster.settings.recovery !== "people" && vm.settings.recovery === undefined;
     if (expectsHa && !cluster.isStandalone && !isCellSet(row.text("isProtected") ?? "true"))
       addFact(vm, "automation", "not restarted", "stays down, because HA does not protect it now");

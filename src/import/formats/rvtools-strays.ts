@@ -37,7 +37,8 @@ export function checkStrayRows(
     "host",
     ofHosts.map((row) => row.text("host")),
   );
-  // A running VM is either missing from vInfo, or is listed there under another name without these devices.
+  // An unmatched row of a running VM means that vInfo lacks the VM, or lists it under another name. Either
+  // way its host has more to move than the model shows.
   for (const [host, rows] of grouped(ofVms.filter(isPoweredOn), hostIn))
     for (const { name, hosts, facts } of clusters) {
       const own = host

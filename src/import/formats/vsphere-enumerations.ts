@@ -37,7 +37,8 @@ export const VSPHERE_VALUES = {
   ruleKind: words("Cluster rule(s)", "Affinity Anti-Affinity"),
   datastoreType: words("Type", "VMFS NFS NFS41 CIFS vsan vsanD VFFS VVOL PMEM OTHER", MINOR),
   keepApart: words("das.respectVmVmAntiAffinityRules", "true false"),
-  // Any other text in a flag counts as true, which for these flags is the hopeful reading.
+  // These Boolean columns are checked too, because unknown text in them would count as true, which is the
+  // optimistic reading.
   isProtected: words("DAS protection", BOOLEANS),
   vmotion: words("VMotion support", BOOLEANS),
   hyperthreading: words("HT Active", BOOLEANS),

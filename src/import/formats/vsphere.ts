@@ -43,9 +43,12 @@ export function applyClusterConfig(cluster: InventoryCluster, config: ClusterCon
 /** From this release on, DRS works without vCLS (Broadcom, article 312147). */
 const WITHOUT_VCLS_RELEASE = 900;
 
-/** `cause` is a clause that says why the cluster has no running VM of vSphere Cluster Services (vCLS). */
+/**
+ * Records that DRS does not work, because the cluster has no running VM of vSphere Cluster Services (vCLS).
+ * `cause` is a clause that says why. Recent releases do not need vCLS, and are left unchanged.
+ */
 export function stopDrsWithoutAgents(cluster: InventoryCluster, cause: string): void {
-  // The release of vCenter decides, and it is at least that of its hosts.
+  // What matters is the release of vCenter, which is at least that of its newest host.
   if (cluster.hosts.some(({ version }) => (esxiRelease(version) ?? 0) >= WITHOUT_VCLS_RELEASE)) return;
   cluster.drsOutage = `DRS does not work in ${cluster.name} while ${cause}`;
   applyDrsOutage(cluster);

@@ -13,10 +13,12 @@ export function joinCeph({ clusters, ceph }: Inventory): void {
   for (const cluster of clusters) {
     if (cluster.platform === "vsphere" || cluster.platform === "nutanix") continue;
     const hasTree = ceph.some(({ osdHosts }) => osdHosts !== undefined);
-    // Only Proxmox VE shows which storage the guests use.
+    // Only Proxmox VE's export shows which storage the guests use. On other platforms, a VM of unknown
+    // storage may be on Ceph.
     const mayUseCeph = cluster.vms.some(({ settings }) => (settings.storage ?? "ceph") === "ceph");
     recordInputs(cluster, { "data-copies": hasTree || !mayUseCeph || cluster.platform === "harvester" });
-    // In stretch mode, Ceph's availability depends on the sites, and the estate already models those.
+    // A stretched cluster is skipped, because Ceph's availability then depends on the sites, which the
+    // imported scenario already models.
     if (ceph.length === 0 || cluster.stretched !== undefined || cluster.vms.length === 0) continue;
     const spellings = hostFinder(cluster.hosts.map(({ name }) => name));
     const byName = new Map(cluster.hosts.map((host) => [host.name, host]));
@@ -51,7 +53,8 @@ function addOsdReserves(
     subject: "Ceph",
     messageSuffix: `stops its I/O, because fewer than ${COPIES_MIN} hosts keep working OSDs${already}`,
   });
-  // With more hosts than copies, the pools' sizes and CRUSH rules decide whether two hosts share any data.
+  // Losing more hosts than this makes the verdict unknown rather than unsafe, because the pools' sizes and
+  // CRUSH rules decide whether those hosts hold copies of the same data.
   const spare = COPIES - COPIES_MIN - impaired.length;
   facts.reserves.push({
     check: "data-copies",

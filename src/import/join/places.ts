@@ -70,7 +70,7 @@ export function notePartialPlaces(
 ): void {
   const hosts = inventory.clusters.flatMap((cluster) => cluster.hosts);
   const skipped = new Set(omitted);
-  // A single zone is not modeled.
+  // Missing zones are reported only if there are several, because a single zone is not modeled.
   const hasZones = new Set(hosts.flatMap(({ place }) => place.zone?.toLowerCase() ?? [])).size > 1;
   const levels = [...(hasZones ? ["zone" as const] : []), ...INVENTORY_LEVELS].filter(
     (level) => !inferred.has(level),

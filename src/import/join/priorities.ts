@@ -13,7 +13,8 @@ export function rankPriorities({ vms }: InventoryCluster, inventory: Inventory):
   const classValueOf = ({ priorityClass }: Vm): number =>
     priorityClass ? (priorityClass.value ?? ASSUMED_VALUE) : 0;
   const values = [...new Set(vms.map(classValueOf))].sort((a, b) => b - a);
-  // The default priority is medium, unless the other values need its place.
+  // The class value 0 maps to the priority "medium", and shifts only if too many other values lie above or
+  // below it.
   const above = values.filter((value) => value > 0).length;
   const first = Math.max(0, Math.min(MEDIUM - above, PRIORITIES.length - values.length));
   const rankOf = (vm: Vm): number =>

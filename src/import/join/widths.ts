@@ -43,7 +43,8 @@ export function recordWidths(cluster: InventoryCluster, inventory: Inventory): v
     else if (!inventory.keepsLiveState) confineToLargeHosts(cluster, vm, minimum);
   }
   recordInputs(cluster, { width: undecided.length === 0 });
-  // An estate gives a VM at most the cores of the largest host, so only unequal hosts can refuse it.
+  // The note is needed only if the hosts differ in size. The imported scenario caps a VM at the cores of the
+  // largest host, so equal hosts always accept it.
   const isUnequal = sizes.some(({ least }) => least.threads > smallest.threads);
   addNote(inventory, "unknown-threads", isUnequal ? undecided : [], { machines: undecided });
 }
@@ -61,7 +62,10 @@ function isTooSmall(host: InventoryHost | undefined, minimum: HostSize): boolean
   return host?.size !== undefined && sizeRefusal(host.size.most, minimum) !== undefined;
 }
 
-/** An instance group has the mean size of its VMs, so an estate lists the hosts that fit their real sizes. */
+/**
+ * Keeps `vm` off the hosts that are smaller than `minimum`. The simulation cannot do this itself, because it
+ * knows only the mean size of the VM's group.
+ */
 function confineToLargeHosts(cluster: InventoryCluster, vm: Vm, minimum: HostSize): void {
   limitHosts(cluster, vm, {
     check: cluster.hosts.some((host) => isTooSmall(host, { ...minimum, memory: 0 })) ? "width" : "capacity",

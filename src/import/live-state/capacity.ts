@@ -14,8 +14,8 @@ import { type Amounts, type InventoryHost, maxOf, type Vm } from "../inventory.t
 import type { ClusterDraft, SiteDraft } from "./draft.ts";
 
 /**
- * One interpretation of a cluster's capacity. Each function receives a host or VM as the estate models it,
- * and returns the fields to override.
+ * One reading of what a cluster's hosts offer and its VMs occupy. Each function receives a host or VM of the
+ * imported scenario, and returns the fields to override.
  */
 interface Claims {
   readonly ofHost: (
@@ -107,8 +107,8 @@ function claimChanges(
 }
 
 /**
- * Copies only the capacities and reservations from `changes`, because other assumptions may have changed the
- * rest of the site.
+ * Returns `site` with the capacities and reservations in `changes`. Everything else is kept, because other
+ * assumptions may already have changed it.
  */
 function withClaims(site: LiveSite, changes: ClaimChanges): LiveSite {
   const hosts = site.model.hosts.map((host, index) => {
@@ -137,7 +137,8 @@ function capacityOf(model: Model, cluster: ClusterDraft): Capacity | undefined {
  */
 function byMemoryUse({ source: { vms, facts } }: ClusterDraft): Capacity {
   const vmsOn = new Map(grouped(vms, ({ host }) => host));
-  // A host also holds its own overhead, and any VMs that the exports omit.
+  // The memory that a host uses beyond its listed VMs is its own overhead, plus any VMs that the exports
+  // omit.
   const otherUse = (host: InventoryHost, modeled: Host): number =>
     host.usedMemory === undefined
       ? (host.memory ?? 0) - modeled.memory
@@ -198,7 +199,8 @@ function byAllocationRatios(model: Model, { source, hosts }: ClusterDraft): Capa
   const at = (ratios: Required<Amounts>): Claims => ({
     ofVm,
     ofHost: (host, modeled) => {
-      // A host keeps its servers when its ratio is lowered.
+      // The capacity is at least what is allocated now, because a host keeps its servers when its ratio is
+      // lowered.
       const capacityOf = (kind: keyof Amounts): number =>
         Math.max(
           offeredBy(host, modeled, kind) * (host.allocationRatios ?? ratios)[kind],
@@ -226,7 +228,10 @@ function byAllocationRatios(model: Model, { source, hosts }: ClusterDraft): Capa
   };
 }
 
-/** KubeVirt places the pod of a VM by its requests, into what the node's other pods leave allocatable. */
+/**
+ * Returns the capacity of a KubeVirt cluster. A VM fits on a node if its pod's requests fit into what the
+ * node's other pods leave allocatable.
+ */
 function byRequests(model: Model, { source, index }: ClusterDraft): Capacity {
   const { placement } = model.clusters[index];
   const withPageTables = { ...placement, overheadShare: placement.overheadShare || PAGE_TABLE_SHARE };
@@ -244,7 +249,8 @@ function byRequests(model: Model, { source, index }: ClusterDraft): Capacity {
     }),
   };
   if (!source.facts.missingInputs.has("pods")) return { cautious: exact };
-  // The estate keeps an assumed reserve for the pods of the platform.
+  // If the exports omit the other pods, the cautious capacity deducts the reserve that the imported scenario
+  // assumes for them.
   const ofHost: Claims["ofHost"] = (host, modeled) => {
     const { cores = 0, memory = 0 } = exact.ofHost(host, modeled);
     return { cores: Math.min(cores, modeled.cores), memory: Math.min(memory, modeled.memory) };

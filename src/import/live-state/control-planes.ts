@@ -10,7 +10,8 @@ export function addControlPlaneAssumptions(
   { source, hosts }: ClusterDraft,
 ): void {
   const indexes = new Set(hosts.values());
-  // Proxmox VE supports a QDevice only with an even number of nodes (pvecm.adoc).
+  // Only a cluster with an even number of nodes may have an unlisted QDevice, because Proxmox VE supports
+  // none otherwise (pvecm.adoc).
   if (source.platform === "proxmox" && hosts.size % 2 === 0)
     assumptions.push({
       check: "quorum",

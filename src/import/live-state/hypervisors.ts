@@ -23,7 +23,8 @@ export function addHypervisors(draft: SiteDraft, written: WrittenCluster, names:
     source,
     index: draft.clusterNamed(name),
     hosts: new Map(source.hosts.map((host) => [host, draft.hostNamed(name, names.of(host))])),
-    // The estate of a live site gives each VM a group of its own.
+    // For `whatif`, the imported scenario gives each VM a group of its own, so the group's first member is
+    // the VM.
     instances: new Map(
       written.instances.map((group) => [group.vms[0], draft.membersOf(name, group.name)[0]]),
     ),
@@ -39,7 +40,8 @@ export function addHypervisors(draft: SiteDraft, written: WrittenCluster, names:
     table: CHECK_TABLES[source.platform],
     name: source.name,
     missingInputs: missingInputsOf(source),
-    // The estate already lists the VMs of the other platforms in the order of DRS or HA.
+    // The platforms without a limit on memory overcommit have a known order, that of DRS or HA, in which the
+    // imported scenario already lists the VMs.
     isOrderUnknown: platformDefaultsOf(source.platform).overcommit.memory < Infinity,
     ...addDatastoreReplicas(draft, cluster),
     ...addCapacity(draft, cluster),
@@ -72,7 +74,8 @@ function addHosts(draft: SiteDraft, { source, hosts }: ClusterDraft, names: Esta
         node?.labels["kubevirt.io/schedulable"] === "false",
       broken: whyBroken(host, node),
     };
-    // A gap in the data of one host can change where any VM of its cluster goes.
+    // A note about one host is scoped to all hosts of its cluster, because wrong data about it can change
+    // where any VM goes.
     for (const type of ["host", "node"] as const) draft.addScope(type, host.name, { hosts: all });
     if (host.isAssumed) continue;
     draft.targets.push({

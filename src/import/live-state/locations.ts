@@ -30,8 +30,9 @@ export function addLocations(
     const domain = domainNamed.get(name) as number;
     const indexes = hosts.flatMap((host) => indexOf.get(host) ?? []);
     draft.targets.push({ name: called, aliases: [name], kind, hosts: indexes, domain });
-    // Zones and vSAN fault domains belong to their own clusters, whereas location data should cover all
-    // hosts.
+    // Finds the hosts that may be in this domain although they have no location. For zones and vSAN fault
+    // domains, only hosts of the same cluster qualify. A table of locations should cover all hosts, so any
+    // host qualifies.
     const peers =
       kind === "zone" || inventory.places.length === 0
         ? clusters.flatMap(({ source }) =>

@@ -37,8 +37,8 @@ export function addRules(draft: SiteDraft, cluster: ClusterDraft): void {
 }
 
 /**
- * Lets HA keep the anti-affinity rules, unless the exports give its setting. The default differs between
- * releases (see `keepApart` in the catalog).
+ * Assumes that vSphere HA leaves a VM down rather than break an anti-affinity rule, if the exports omit that
+ * setting. Its default differs between releases (see `keepApart` in the catalog).
  */
 function assumeSeparateRestarts(draft: SiteDraft, { source, index }: ClusterDraft): void {
   const { recovery } = draft.model.clusters[index];
@@ -102,7 +102,7 @@ function addAntiAffinity(
     const rules = site.model.rules.map((other) => (other === rule ? { ...rule, must: false } : other));
     return { ...site, model: { ...site.model, rules } };
   };
-  // If HA is known to keep the rule, only a drain remains in doubt.
+  // If HA is known to keep the rule, the assumption about DRS can change only whether a drain is blocked.
   const mustUnblock = source.keepsApartOnRestart;
   if (isAssumed) assumptions.push({ check: "rules", unless: UNLESS_DRS_YIELDS, lift, mustUnblock });
   if (isLimitUnknown)

@@ -45,7 +45,8 @@ function named(site: LiveSite, machines: readonly SiteTarget[], word: string): S
   if (word.includes("*")) {
     const pattern = word.replace(NODE_PREFIX, "").toLowerCase();
     const among = machines.filter(({ labels }) => labels !== undefined || !NODE_PREFIX.test(word));
-    // An alias counts only if no real name matches, because the VM of a node can be named like the hosts.
+    // An alias counts only if no real name matches, because a node's alias is the name of its VM, which can
+    // resemble the names of the hypervisors.
     const byName = among.filter(({ name }) => matchesWildcard(pattern, name));
     const found =
       byName.length > 0

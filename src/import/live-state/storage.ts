@@ -37,8 +37,8 @@ export function addDatastoreReplicas(
   const isOnHosts = hasCopiesOnHosts(model, index);
   if (!model.groups.some(isOnHosts)) return { movesCopies: false };
   const lift = (site: LiveSite): LiveSite => withCopiesElsewhere(site, isOnHosts);
-  // The cluster's reserves already describe where the copies really are, so the simulated placement of copies
-  // is turned off.
+  // The exports say where the copies really are, and `facts.reserves` enforces that, so the simulated
+  // placement of copies is turned off.
   if (source.facts.areCopiesLocated) {
     model.groups = [...lift(draft).model.groups];
     return { movesCopies: false };

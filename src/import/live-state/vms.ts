@@ -8,10 +8,7 @@ import { factOf, limitHosts } from "../restrictions.ts";
 import type { VmFact } from "../vm-fact.ts";
 import type { ClusterDraft, SiteDraft } from "./draft.ts";
 
-/**
- * Maps each kind of doubt to the only step of a question that it affects, or to undefined if it affects all
- * steps.
- */
+/** For each kind of doubt about a VM, whether it matters in a drain or in a failure. Undefined means both. */
 const DOUBTED_STEPS: ReadonlyMap<VmFact["effect"], "drain" | "failure" | undefined> = new Map([
   ["doubt", undefined],
   ["migration doubt", "drain"],

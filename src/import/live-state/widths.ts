@@ -1,4 +1,7 @@
-/** Gives the engine the real sizes of hosts and VMs, by which it decides whether a VM is too large. */
+/**
+ * Puts the real sizes of hosts and VMs into the model, so that the engine can tell whether a VM is too large
+ * for a host.
+ */
 import type { LiveSite } from "../../analysis/whatif/site.ts";
 import type { ClusterDraft, SiteDraft } from "./draft.ts";
 

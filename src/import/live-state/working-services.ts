@@ -38,7 +38,7 @@ export function dropBrokenCalls(draft: SiteDraft): void {
     if (visited.has(index)) return;
     visited.add(index);
     const parts = services[index].terms.flatMap((term) => term.parts);
-    // Callees come first, because `isUp` remembers its answers.
+    // The callees are corrected first, because `isUp` caches its answers and would keep an outdated one.
     for (const part of parts) if (part.kind === "service") visit(part.index);
     if (!parts.some(isReadyPod)) return;
     const terms = services[index].terms.filter(

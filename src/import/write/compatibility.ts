@@ -64,7 +64,10 @@ export function withLimits(
   };
 }
 
-/** A VM that blocks a drain needs `eviction: migrate`, or a platform could restart it instead. */
+/**
+ * Returns the scenario keys for a VM that cannot be live-migrated. One that blocks a drain also gets
+ * `eviction: migrate`, or the platform could restart it instead.
+ */
 function immovableSettingsOf(vm: Vm): Vm["settings"] {
   return { migration: "none", ...(factOf(vm, "blocks") && { eviction: "migrate" }) };
 }

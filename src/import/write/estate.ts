@@ -121,7 +121,8 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     },
   );
   noteUnwrittenStretches({ domains, sites, notes }, clusters);
-  // Platforms add services of their own, at most one for each cluster.
+  // The workloads may define as many services as remain within the scenario's limit. One is set aside for
+  // each cluster, because its platform may add one.
   let room = MODEL_LIMITS.services - clusters.length - SERVICES_FREE - basic.length;
   const withPods = unfinished.map((finish) => {
     const cluster = finish(room);

@@ -69,7 +69,8 @@ function publicNames(gaps: readonly Note[]): Map<Note, string> {
 function fieldLines(same: readonly Note[], scopes: GapScopes, isAnonymous: boolean): string[] {
   const [first] = same;
   const { isSubject, ...scope } = scopes.of(same);
-  // With a placeholder, a later command can name only the components for which the gap is still open.
+  // If the text names exactly the affected components, it gets a placeholder for them, so that a later
+  // command can name only those that the user has not yet fixed.
   const subject = isSubject ? GAP_SUBJECT : subjectOf(same, isAnonymous);
   const objects = isSubject || isAnonymous ? [] : same.flatMap(({ names }) => names.map(forDisplay));
   const texts = {

@@ -21,7 +21,10 @@ export interface HostGroup extends WrittenGroup {
   readonly hosts: readonly InventoryHost[];
   /** The capacity that each host of the group offers to instances, after the platform's reservation. */
   readonly room: Size;
-  /** The stopped servers of each host, with one more for its usage that the exports do not explain. */
+  /**
+   * The stopped servers that hold capacity on each host. Any usage that the exports do not explain is added
+   * as one more server.
+   */
   readonly stopped: ReadonlyMap<InventoryHost, readonly Amounts[]>;
 }
 
@@ -116,8 +119,8 @@ function withheldFromVms(hosts: readonly InventoryHost[], kind: keyof Size, keep
 }
 
 /**
- * Returns the bytes that OpenStack hosts reserve beyond the default: the unexplained usage that all `hosts`
- * have, up to half of their `memory`. An inventory states the reserve instead.
+ * Returns the bytes that OpenStack hosts seem to reserve beyond the default: the smallest unexplained usage
+ * among `hosts`, but at most half of their `memory`. Returns 0 if a Placement inventory states the reserve.
  */
 function extraReserveOf(hosts: readonly InventoryHost[], memory: number): number {
   if (hosts[0].allocationRatios) return 0;

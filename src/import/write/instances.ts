@@ -141,7 +141,8 @@ function keyOf(
   const sizeKey = isBySize(kind) && [
     sizeClass,
     zones.has(vm.zone) && vm.zone,
-    // KubeVirt's own settings have no entry unless they are set, which keeps the order of the groups.
+    // Two settings of KubeVirt enter the sort key only if they are set, so that they do not change the order
+    // of groups on other platforms.
     VM_SETTINGS.flatMap((key) =>
       key === "runStrategy" || key === "preemptionPolicy" ? (settings[key] ?? []) : [settings[key]],
     ),
@@ -241,7 +242,8 @@ function sizeOf(context: ClusterWriteContext, vms: readonly Vm[], hosts: readonl
     memory: roundToThreeDigits(mean(vms, ({ memory }) => memory) / GIB) * GIB,
   };
   const fitting = shrinkToFitHost(whole, hosts);
-  // The engine would keep a container off a narrow host, although it runs there on fewer cores.
+  // A Proxmox VE container runs on any host, if necessary with fewer cores. Its CPU is capped at the smallest
+  // host, or the engine would keep it off that host.
   const runsAnywhere = vms.every(({ minimumHost }) => minimumHost?.threads === 0);
   const narrowest = Math.min(...hosts.map(({ room }) => roundToThreeDigits(room.cpu, Math.floor)));
   const size = runsAnywhere ? { ...fitting, cpu: Math.min(fitting.cpu, narrowest) } : fitting;

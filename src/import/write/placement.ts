@@ -74,7 +74,8 @@ export function placementOf(
       : [],
     { machines: vms },
   );
-  // VMs that may leave their zones still start in them.
+  // VMs that are not pinned to their zone are free to move, but their initial placement is still in that
+  // zone.
   const zone = ownZone && domains.placeOf(ownZone[0], "zone");
   const isFree = limits === undefined && pinned.length === 0 && zones.has(vms[0].zone);
   const startsInZone = isFree && zone !== undefined ? [{ [zone]: vms.length }] : [];
@@ -101,7 +102,8 @@ function apartBy(
 ): RawMap {
   const over = rule.byZone && places.zone > 1 ? "zone" : "host";
   addNote(context, "zone-rules-per-host", rule.byZone && over === "host" ? [rule] : []);
-  // With `apart`, a KubeVirt VM would avoid its own pod, although its terms select only other VMs.
+  // A KubeVirt VM whose term selects only other VMs gets a strict spread rule. With `apart`, it would also
+  // avoid its own pod, and could not migrate within its zone.
   const isMutualOnly = rule.selectsOwnPod === false && over === "zone";
   if (rule.must && count <= places[over])
     return isMutualOnly ? { spread: { over, strict: true } } : { apart: over };

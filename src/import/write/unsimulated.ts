@@ -13,7 +13,8 @@ const DOUBTS: readonly VmFact["effect"][] = ["doubt", "migration doubt", "restar
 export function noteUnsimulatedChecks(context: ClusterWriteContext): void {
   const { cluster } = context;
   const { checks } = CHECK_TABLES[cluster.platform];
-  // The other checks are about the moment, or have gaps of their own.
+  // Only checks of lasting restrictions are reported here. The others concern the state at export time, or
+  // have notes of their own.
   const isReported = (name: CheckName): boolean =>
     checks[name]?.simulation === "obeyed" || checks[name]?.simulation === UNSIMULATED;
   const ofCluster = clusterChecksOf(cluster).filter((name) => checks[name]?.simulation === UNSIMULATED);

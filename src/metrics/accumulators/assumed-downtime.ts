@@ -33,8 +33,9 @@ const REPAIR_WAIT_MIN = 900;
 const STANDBY_FAILED_AFTER = 300;
 
 /**
- * A node in a tree whose edges are scalings. It accumulates the downtime that is proportional to the product
- * of the scalings on its path from the root.
+ * A node in a tree whose edges are scalings, which are the assumed rates and times that downtime is
+ * proportional to. The node accumulates the downtime that is proportional to the product of all scalings on
+ * its path from the root.
  */
 class Product {
   seconds = 0;
@@ -80,8 +81,8 @@ interface TracedIncident {
   /** The recovery of the first instance in the chain that was lost with its host. */
   readonly recovery: RecoveryScalings | undefined;
   /**
-   * The scaling of the time for which the incident keeps the last component of its chain down, taking
-   * restarts into account.
+   * The assumed value that determines how long the incident keeps the last component of its chain down,
+   * taking restarts into account.
    */
   readonly exposure: Scaling;
   readonly restore: Scaling;
@@ -120,8 +121,8 @@ export class AssumedDowntime {
   readonly #cascades: ReadonlyMap<number, CascadeScalings>;
   readonly #withData: ReadonlyMap<number, DataScalings>;
   /**
-   * The model's dependences. `#raceOf` appends one for each kind of outage that ends with either a repair or
-   * a manual failover, whichever comes first.
+   * How each scaling depends on the assumed values, as the model defines it. `#raceOf` appends an entry for
+   * each kind of outage that ends with either a repair or a manual failover, whichever comes first.
    */
   readonly #dependences: Dependence[];
   readonly #races = new Map<DataScalings, Map<FailureScalings["times"], Scaling>>();
@@ -232,7 +233,8 @@ export class AssumedDowntime {
       const isRestarted =
         recovery?.by === "automatic" && waiting === 0 && (isOfHost || !recovery.fencingNeedsPower);
       if (data !== undefined) {
-        // Neither the restart nor the repair of the primary can end the wait for a restore.
+        // During a wait for a restore, only the responders' time counts, because neither a restart nor a
+        // repair of the primary can end that wait.
         if (outages.restore_s[row] > 0 || data.failover.length === 0)
           add(exposed.times(data.response), operator);
         else add(exposed.times(this.#raceOf(data, failure)), isRestarted ? ifLong(operator) : operator);
@@ -242,7 +244,7 @@ export class AssumedDowntime {
     }
     if (recovery === undefined) add(exposed.times(failure.detection), outages.detection_s[row]);
     add(exposed.times(restore), outages.restore_s[row]);
-    // The phases add up to the duration only to within rounding.
+    // A remainder this small is only the rounding error of the sum of the phases, and is ignored.
     if (remaining > 1e-9 * outages.duration_s[row]) add(exposed, remaining);
   }
 

@@ -79,10 +79,10 @@ export function forEachOutagePartByPeriod(
 const ROUNDING = 1e-12;
 
 /**
- * The time, in addition to its own outages, for which an episode prevents the next one from starting, as a
- * multiple of the mean gap between chained outages. The value is between two cases. A k-of-n group needs two
- * gaps (one until the last repair, and one until the next episode's second failure), whereas a single point
- * of failure needs one.
+ * The time for which an episode of outages blocks the next one after its own last outage, as a multiple of
+ * the mean gap between its outages. The value lies between two cases. A k-of-n group blocks for two gaps (one
+ * until the last repair, and one until the next episode's second failure), and a single point of failure for
+ * one.
  */
 const TAIL_GAPS = 1.5;
 

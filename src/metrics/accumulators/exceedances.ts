@@ -47,7 +47,8 @@ export class Exceedances {
     this.#limit = limit * (1 + DURATION_ROUNDING);
     this.#warmUp = warmUp;
     const years = isScripted ? 0 : wholeYears(horizon - warmUp);
-    // An outage that begins within its limit of the horizon cannot exceed it, which matters in a short run.
+    // The time at risk is shortened by the limit, because an outage that begins that close to the horizon
+    // cannot exceed it. This matters in a short run.
     const isCutShort = kind === "rto" && years === 0 && !isScripted;
     this.#observed = horizon - warmUp - (isCutShort ? limit : 0);
     this.periods = Math.max(1, years);

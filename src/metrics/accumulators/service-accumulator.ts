@@ -208,8 +208,8 @@ export class ServiceAccumulator {
   }
 
   /**
-   * Returns the share of a year in which an episode is in progress and prevents another from starting. Only
-   * episodes for which `combine` gives a nonzero total count.
+   * Returns the share of a year that is taken up by episodes of related outages, during which no new episode
+   * can start. Only episodes for which `combine` gives a nonzero total count.
    */
   blockedShare(combine: CombineOutage): number {
     const span = Math.min(YEAR, this.observed);

@@ -22,9 +22,9 @@ export interface ShareLimit {
   /** The largest harmless error in the number of breaches per year. */
   readonly tolerance: number;
   /**
-   * The yearly probability p above which a cause with wear-out or a calendar can produce an error larger than
-   * `tolerance`. The error arises because a Poisson process lets the cause strike twice, with a probability
-   * of p^2 / 2.
+   * The yearly probability p above which a cause with wear-out or a fixed schedule makes the synthesized
+   * years wrong by more than `tolerance`. The error arises because a Poisson process lets the cause strike
+   * twice, with a probability of p^2 / 2.
    */
   readonly leastChance: number;
   /**

@@ -52,7 +52,8 @@ export function infrastructureOnlyModel(model: Model): Model {
   const { processes, commonCauses, changes } = model;
   return {
     ...model,
-    // A failed cold start of a service belongs to the outage of the infrastructure that caused it.
+    // A service's failure to come up after a cold start is kept, because it counts as part of the
+    // infrastructure outage that caused the cold start.
     processes: processes.map((process) =>
       isSoftware(model, process) && !(process.owner === "service" && process.atStart)
         ? { ...process, lifetime: NEVER, age: undefined, atStart: undefined }

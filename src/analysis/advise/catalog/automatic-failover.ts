@@ -19,7 +19,8 @@ export const automaticFailover: CatalogEntry = {
         return {
           subject: name,
           title: `Fail ${name} over automatically`,
-          // A measured `takes` describes the manual procedure, so the default replaces it.
+          // The patch removes `takes`, because the scenario's value describes the manual procedure. The
+          // default for an automatic failover then applies.
           patch: patchAt(["services", oneOf], { "failover.by": "automatic", "failover.takes": null }),
           setting: procedureSetting("Let a failover manager, such as Patroni, promote the standby."),
           hazard: {

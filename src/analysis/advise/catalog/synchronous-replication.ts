@@ -18,7 +18,8 @@ function settingOf(manager: FailoverManager | undefined, cluster: string): RealS
     return procedureSetting(
       "Turn on synchronous replication. To get the command, set failover.manager in the scenario.",
     );
-  // With "preferred", the primary continues without its standbys, as it does in the simulation.
+  // With `dataDurability: preferred`, the primary keeps accepting writes without its standbys, as it does in
+  // the simulation.
   const synchronous = { method: "any", number: 1, dataDurability: "preferred" };
   const patch = JSON.stringify({ spec: { postgresql: { synchronous } } });
   const command = [

@@ -1,5 +1,6 @@
 /**
- * Requests the migration of one instance off a draining host, with the rules that a platform has for that.
+ * Requests the migration of one instance off a draining host, and applies the platform's conditions for such
+ * a migration.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
@@ -65,8 +66,9 @@ export class DrainMoves {
   }
 
   /**
-   * Gives a migration slot to `instance` if no host can take it. KubeVirt starts its migrations in no fixed
-   * order, so a drain calls this before it requests any, which is the slowest order.
+   * Lets `instance` occupy a migration slot if no host can take it, as a KubeVirt migration does until it
+   * times out. A drain calls this before it requests any migration. That assumes the slowest case, because
+   * KubeVirt starts migrations in no fixed order.
    */
   holdSlotIfUnschedulable(instance: number): void {
     const { migrations, placement, preemptions, lostTargets, unschedulable } = this.deps;

@@ -7,9 +7,10 @@ import { DEFAULT_PLACEMENT } from "../placement/options.ts";
 import type { Placement } from "../placement/placement.ts";
 
 /**
- * Returns the running instances of `host` that move first. Those are the affinity groups, and in a planned
- * drain all instances: those with the fewest targets first, and among them the largest. A drain is planned if
- * it watches the memory in use, or if `whatif` tries the best order.
+ * Returns the running instances of `host` that migrate before the others. Normally those are the members of
+ * affinity groups. A planned drain orders all instances: those with the fewest possible targets first, and
+ * among them the largest. A drain is planned if the platform checks the memory in use, or if `whatif` tries
+ * the best order.
  */
 export function firstToMigrate({ model, state }: Context, placement: Placement, host: number): number[] {
   const { hosts, usedMemoryLimit } = model.clusters[model.hosts[host].cluster];

@@ -195,7 +195,8 @@ export class HostStages implements Mechanism, StageRunner {
     if (!state.isManaged(cluster)) return NO_MANAGEMENT;
     if (model.clusters[cluster].maintenance.pauseWhenDegraded && this.isDegraded(cluster))
       return COMPONENT_DOWN;
-    // The cluster need not spare a host that is down or disconnected, because `maintain` skips it.
+    // Admission control does not apply to a host that is down or disconnected, because `maintain` skips such
+    // a host.
     if (!state.isOpen(host)) return undefined;
     if (!volumes.areWholeFor(host)) return REPLICAS_NEEDED;
     if (!admission.admitsWithout(host)) return CAPACITY_NEEDED;
@@ -243,7 +244,8 @@ export class HostStages implements Mechanism, StageRunner {
     // `closed` counts the hosts that accept no new instances. The cluster is degraded if more hosts are
     // closed than are under maintenance.
     if (totals.closed[cluster] > this.deps.maintenance.busyIn(cluster)) return true;
-    // On Kubernetes, only disruption budgets make a drain wait for pods.
+    // A Kubernetes cluster does not count as degraded while pods are missing, because only disruption budgets
+    // make its drains wait for them.
     if (this.context.model.clusters[cluster].kubernetes !== undefined) return false;
     return totals.ofCluster(cluster, STARTING) + totals.ofCluster(cluster, LOST) > 0;
   }

@@ -59,7 +59,10 @@ export class MaintenanceRequests implements Mechanism {
       queue.schedule(this.retryTimer + cluster, queue.now);
   }
 
-  /** The cluster need not spare a host that is out of service, because `maintain` skips it. */
+  /**
+   * Returns whether admission control lets the maintenance of the host begin now. It always does for a host
+   * that is out of service, because `maintain` skips such a host.
+   */
   private mayBegin(host: number): boolean {
     return !this.context.state.isOpen(host) || this.admission.admitsWithout(host);
   }

@@ -36,7 +36,10 @@ export interface RoleDependencies extends CopyDependencies {
   readonly losses: LostWritesAnnouncer;
 }
 
-/** The stages of a primary role. Every stage except `HELD` and `BLOCKED` ends when a timer fires. */
+/**
+ * The stages of a primary role. `HELD` means that a member holds it. Every stage except `HELD` and `BLOCKED`
+ * ends when a timer fires.
+ */
 const HELD = 0;
 const BLOCKED = 1;
 const FAILING_OVER = 2;
@@ -44,7 +47,7 @@ const SWITCHING = 3;
 const REPAIRING = 4;
 const RESTORING = 5;
 
-/** The entries of `PrimaryRole.integers`. */
+/** The indexes into `PrimaryRole.integers`. `HOLDER` is the member that holds the role, or held it last. */
 const HOLDER = 0;
 const STAGE = 1;
 const WAIT = 2;

@@ -15,9 +15,11 @@ export class SplitBrain {
   private readonly copies: DataCopies;
   private readonly timers: RoleTimers;
   private readonly losses: LostWritesAnnouncer;
-  /** The rival, or -1, as the only entry. */
+  /**
+   * The member that acts as a second primary, or -1. It is a one-element array so that snapshots include it.
+   */
   private readonly member: Int32Array;
-  /** The time of the rival's first write that the primary lacks, in seconds, as the only entry. */
+  /** The time of the rival's first write that the primary lacks, in seconds, in a one-element array. */
   private readonly since: Float64Array;
 
   constructor(

@@ -52,7 +52,10 @@ export class ControlPlaneMachines {
     return keepsQuorum ? undefined : "quorum";
   }
 
-  /** Cluster API reaches a member through its node's kubelet, so a member on a NotReady node is unhealthy. */
+  /**
+   * Returns whether Cluster API considers an etcd member healthy. It reaches the member through the node's
+   * kubelet, so a member on a NotReady node is unhealthy.
+   */
   private isHealthy(quorum: number, { part, node }: EtcdMember): boolean {
     return this.quorums.hasVoteOf(quorum, part) && (node === NONE || this.nodes.isNotReady[node] === 0);
   }

@@ -45,7 +45,10 @@ export class LostTargets implements Mechanism {
     this.blocked.add(target, instance);
   }
 
-  /** A VM that restarts is a new instance, whose migrations no old pod can block. */
+  /**
+   * Clears the block on a VM that has stopped. When it restarts, it is a new VirtualMachineInstance, whose
+   * migrations no old pod can block.
+   */
   instanceLost(instance: number): void {
     if (!this.blocks(instance)) return;
     this.blocked.remove(this.targetOf[instance], instance);
@@ -56,7 +59,10 @@ export class LostTargets implements Mechanism {
     if (this.hasPods(host) && this.context.state.isConnected(host)) this.removePods(host);
   }
 
-  /** Handles the end of the detection of `host`, after which its cluster's recovery method applies. */
+  /**
+   * Handles `host` being declared dead. Automatic recovery then removes its pods at once, and manual recovery
+   * leaves that to responders.
+   */
   hostGivenUp(host: number): void {
     if (!this.hasPods(host)) return;
     const { model } = this.context;

@@ -1,4 +1,7 @@
-/** Decides where the members of an affinity group bind each other, by the policy `placement.affinity`. */
+/**
+ * Decides whether an instance's affinity group restricts it to a host, and which other members must move with
+ * it. The policy `placement.affinity` sets the rules.
+ */
 import { NONE } from "../../../kernel/none.ts";
 import { migratesTogether } from "../../../model/policies/placement.ts";
 import type { Affinity } from "../../state/affinity.ts";
@@ -31,7 +34,7 @@ export function companionsOf(
     const mayMove = state.phase[other] >= STARTING || state.hostOf[other] === NONE;
     if (bound === NONE && mayMove && state.hostOf[other] !== host) companions.push(other);
   }
-  // No platform checks at a restart whether the other members will fit too.
+  // A restart needs no room for the other members, because no platform checks that they will fit too.
   return isRestart ? [] : companions;
 }
 

@@ -40,7 +40,10 @@ export class FewestGuests {
     this.check = check;
   }
 
-  /** Returns whether HA chooses this host by the number of guests. It never places a new guest. */
+  /**
+   * Returns whether HA chooses the instance's next host by the number of guests. That applies to restarts and
+   * migrations, but never to the first placement.
+   */
   decides(instance: number, { isRestart }: PlacementOptions): boolean {
     return this.manages(instance) && (isRestart || this.context.state.phase[instance] === RUNNING);
   }
@@ -58,7 +61,7 @@ export class FewestGuests {
     const { hostPriorities } = model.instances[instance];
     const priorityOf = (host: number): number => hostPriorities?.get(host) ?? UNLISTED;
     const online = model.clusters[state.clusterOf(instance)].hosts.filter((host) => state.isOpen(host));
-    // The priorities apply first, even if the rules then leave no node.
+    // The nodes are filtered by priority before the rules apply, even if the rules then leave no node.
     const highest = online.reduce((most, host) => Math.max(most, priorityOf(host)), -Infinity);
     return online
       .filter((host) => priorityOf(host) === highest && admits(host))

@@ -34,7 +34,8 @@ export class GroupRaces implements Mechanism {
       const { kind, must, instances, placeOfHost } = rule;
       if (kind !== "separate" || !must || instances.length < 2 || this.delayOf(instances[0]) === Infinity)
         continue;
-      // A server group separates by host. A rule about racks or zones stands for servers that are pinned.
+      // Only rules that separate by host are Nova server groups. A rule about racks or zones represents
+      // servers that are pinned to their zones, and cannot race.
       const hosts = hostsOf(model, rule);
       if (new Set(hosts.map((host) => placeOfHost[host])).size < hosts.length) continue;
       for (const instance of instances)

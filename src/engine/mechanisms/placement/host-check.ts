@@ -62,7 +62,10 @@ function weakestOf(hosts: readonly Host[]): HostSize & Pick<Host, "cpuClass"> {
 export class HostCheck {
   private readonly context: Context;
   private readonly failoverHosts: FailoverHosts;
-  /** 1 for each instance that only failover hosts, placement rules and a lack of room can keep off a host. */
+  /**
+   * 1 for each instance without special restrictions, such as a CPU generation or a size limit. Only failover
+   * hosts, placement rules and a lack of room can keep it off a host.
+   */
   private readonly isOrdinary: Uint8Array;
 
   constructor(context: Context, failoverHosts: FailoverHosts) {
@@ -153,7 +156,8 @@ export class HostCheck {
 
   private isExcludedByOldPod(instance: number, host: number): boolean {
     const { model, state } = this.context;
-    // The descheduler also asks for the hosts of a VM that it would restart, and whose pod would be gone.
+    // A VM that an eviction restarts loses its old pod first, so that pod cannot conflict with a rule. The
+    // descheduler asks about such VMs too.
     if (state.groupOf(instance).eviction === "restart") return false;
     const { start, items } = state.rules.ofInstance;
     for (let i = start[instance]; i < start[instance + 1]; i++) {

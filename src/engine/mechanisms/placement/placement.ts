@@ -127,7 +127,8 @@ export class Placement implements Mechanism {
       return this.isChosenByGuests(instance, options) && !this.hasPlaceFor(instance, options)
         ? ["not chosen"]
         : [];
-    // If every host is too small, that says more than the host affinity that an import writes for it.
+    // If every host is too small, that reason is reported instead of the host affinity, which an import only
+    // derives from the size.
     const sizes = others
       .filter((host) => state.isOpen(host) && !controllers.includes(host))
       .map((host) => sizeRefusal(model.hosts[host].size, state.groupOf(instance).minimumHost));
@@ -175,8 +176,9 @@ export class Placement implements Mechanism {
   }
 
   /**
-   * Returns the host on which HA puts the instance, or -1. The exports of a real site do not show HA's
-   * scheduler. There, an unsuitable choice is only reported, if `isReported`, and any suitable host is taken.
+   * Returns the host that Proxmox VE's HA chooses for the instance, or -1. In `whatif`, the exports do not
+   * show which scheduler HA uses, so an unsuitable choice is replaced by any suitable host. The unsuitable
+   * choice is announced if `isReported` is true.
    */
   private byGuests(group: InstanceGroup, isReported: boolean): number {
     const { model, events } = this.context;

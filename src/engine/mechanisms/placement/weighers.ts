@@ -37,8 +37,9 @@ const PER_CORE = 1e6;
 const ROUNDING = 1e-12;
 
 /**
- * Nova's disk, PCI, hypervisor version, metrics and build failure weighers are omitted, because they are
- * equal for all simulated hosts. Its I/O weigher is not modeled either.
+ * Scores hosts as Nova's scheduler does. Its disk, PCI, hypervisor version, metrics and build failure
+ * weighers are omitted, because they are equal for all simulated hosts. Its I/O weigher is not modeled
+ * either.
  */
 export class Weighers {
   private readonly context: Context;

@@ -9,7 +9,7 @@ import { UNNOTICED_PAUSE_MAX } from "../../../model/effects.ts";
 import type { Context } from "../context.ts";
 import type { QuorumMembers } from "./members.ts";
 
-/** The values of `QuorumClients.status`. */
+/** The values of `QuorumClients.status`. `NOT_BLOCKING` means that no client waits for the member. */
 const NOT_BLOCKING = 0;
 /** The member hangs, but not yet for long enough to fail a request. */
 const HANGING = 1;

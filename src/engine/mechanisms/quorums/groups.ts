@@ -42,7 +42,10 @@ export class QuorumGroups implements Mechanism {
   private readonly blocker: Int32Array;
   /** For each leaderless group, the former leader if it may still resume without an election, or -1. */
   private readonly incumbent: Int32Array;
-  /** For each group, the time in seconds from which its `incumbent` can no longer resume. */
+  /**
+   * For each group, the time in seconds from which its former leader (`incumbent`) needs an election to lead
+   * again.
+   */
   private readonly deposedAt: Float64Array;
   /**
    * For each quorum group (such as an etcd cluster), 1 if it needs a cold start because all its members have

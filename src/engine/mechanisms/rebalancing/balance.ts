@@ -241,7 +241,10 @@ export class ClusterBalance {
     );
   }
 
-  /** Load balancing leaves affinity groups alone, because it weighs the move of one instance at a time. */
+  /**
+   * Returns whether load balancing may move the instance. Members of affinity groups are never moved, because
+   * the strategies evaluate one instance at a time.
+   */
   isMovable(instance: number): boolean {
     const { state } = this;
     return (

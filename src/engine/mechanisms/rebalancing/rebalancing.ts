@@ -115,7 +115,7 @@ export class Rebalancing implements Mechanism {
   private run(cluster: number): void {
     if (this.context.path.isIdle(cluster)) return;
     const { movesPerRun, repairsRules, strategy } = this.context.model.clusters[cluster].rebalancing;
-    // Proxmox VE waits for all migrations to end.
+    // The load balancer of Proxmox VE does not run while any migration is in progress.
     const isBusy = strategy === "relative-deviation" && this.migrations.pendingIn(cluster) > 0;
     const mayRun = this.context.state.isManaged(cluster) && !isBusy;
     this.missed[cluster] = mayRun ? 0 : 1;

@@ -3,7 +3,10 @@ import { sample } from "../../../kernel/distributions.ts";
 import type { Streams } from "../../../kernel/streams.ts";
 import type { RecoveryPolicy } from "../../../model/policies/recovery.ts";
 
-/** Returns whether the platform retries on a schedule. Otherwise a start waits for its storage. */
+/**
+ * Returns whether the platform retries a failed start on a fixed schedule. If it does not, the start waits
+ * until its storage returns.
+ */
 export function hasRetrySchedule({ attempts, backOff = 0 }: RecoveryPolicy): boolean {
   return attempts.length > 0 || backOff > 0;
 }

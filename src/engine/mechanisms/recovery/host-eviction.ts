@@ -31,7 +31,8 @@ export class HostEviction implements Mechanism {
    */
   hostEvicted(host: number): void {
     const { model, state } = this.context;
-    // Without eviction, as in an unfenced evacuation, nothing orders the remaining instances to stop.
+    // If the platform does not evict, as in an OpenStack evacuation without fencing, the remaining instances
+    // get no order to stop.
     if (model.clusters[model.hosts[host].cluster].recovery.whenSilent === "evict") this.isEvicted[host] = 1;
     let instance = state.firstOn[host];
     while (instance >= 0) {

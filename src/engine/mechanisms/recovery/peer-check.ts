@@ -19,7 +19,10 @@ const LEAST_BATCH = 3;
  */
 const LATER_BATCHES = 10;
 
-/** The network segments that a host can be in. All partitioned hosts of a cluster count as one segment. */
+/**
+ * The network segments that a host can be in. `MAIN` is that of the connected hosts. All partitioned hosts of
+ * a cluster count as one further segment.
+ */
 const MAIN = 0;
 const PARTITION = 1;
 const NO_NETWORK = 2;

@@ -205,7 +205,8 @@ export class Remediation implements Mechanism {
   private finish(host: number): void {
     const { state, events } = this.context;
     const { whenSilent } = this.policyOf(host);
-    // Another failed host may have used up the reserved host during the preparation.
+    // The reserved host is checked again here, because another failed host may have taken it during the
+    // preparation.
     if (this.reservedHosts.isLackingFor(host)) {
       this.abandon(host, "reserve");
       return;

@@ -17,7 +17,10 @@ export class SharedDelays {
     this.delay = engine.arrays.float64(model.clusters.length);
   }
 
-  /** Returns the delay for `host`, which is its own `drawn` one unless it shares another host's. */
+  /**
+   * Returns the detection delay for `host`. If another host of its cluster failed at the same time, that
+   * host's delay is reused. Otherwise the result is `drawn`.
+   */
   of(host: number, drawn: number): number {
     const { model, engine } = this.context;
     const { cluster } = model.hosts[host];

@@ -111,7 +111,10 @@ export class InstanceStarts {
    * again before they start it.
    */
   private readonly needsCheck: Uint8Array;
-  /** For each instance, 1 after it has lost a race (group-races.ts). Responders then choose its host. */
+  /**
+   * For each instance, 1 after its evacuation has failed because Nova sent another member of its
+   * anti-affinity group to the same host (group-races.ts). Responders then choose its host.
+   */
   private readonly hasLostRace: Uint8Array;
   /** For each instance, the number of start attempts that have failed for lack of storage. */
   private readonly failed: Int32Array;
@@ -503,7 +506,7 @@ export class InstanceStarts {
     return placement.hasPlaceFor(instance, options) || preemptions.find(instance, options) !== undefined;
   }
 
-  /** Shuts down the victims of a preemption by `instance`, and returns the seconds that this takes. */
+  /** Shuts down the VMs that `instance` preempts, and returns the seconds that this takes. */
   preempt({ host, victims }: VmPreemption, instance: number): number {
     const { model, engine, events } = this.context;
     const { shutDown } = model.clusters[model.hosts[host].cluster].recovery;
@@ -522,7 +525,10 @@ export class InstanceStarts {
     return true;
   }
 
-  /** Fails the evacuation of `instance`, which has chosen the target of `rival`, and perhaps that one too. */
+  /**
+   * Fails the evacuation of `instance`, because Nova has sent it to the same host as `rival`, a member of its
+   * anti-affinity group. The evacuation of `rival` can fail too (see group-races.ts).
+   */
   private loseRace(instance: number, rival: number): boolean {
     const { state, engine } = this.context;
     const losers = this.deps.races.failsToo(rival) ? [rival, instance] : [instance];
@@ -652,7 +658,8 @@ export class InstanceStarts {
     const { podRemoval, forcedDetach = 0 } = model.clusters[cluster].recovery;
     if (podRemoval === undefined || forcedDetach === 0 || lostOn === NONE || state.isConnected(lostOn))
       return 0;
-    // A scenario describes a ReadWriteOnce volume as shared storage without live migration.
+    // A VM with shared storage that cannot live-migrate is taken to have a ReadWriteOnce volume, because that
+    // is how a scenario describes one.
     const detach = hangsWithHost && !migratable ? forcedDetach : 0;
     return sample(podRemoval, engine.streams, this.retryStream[instance]) + detach;
   }

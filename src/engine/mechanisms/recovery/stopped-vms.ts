@@ -1,7 +1,8 @@
 /**
- * Moves the claims of stopped VMs off a dead host, as Masakari does
- * (engine/drivers/taskflow/host_failure.py). It takes the newest servers first, and no scenario says which
- * those are. The stopped ones therefore go first, where they can take the room of a running one.
+ * Evacuates the stopped VMs of a dead host, which occupy capacity on their new hosts, as Masakari does
+ * (engine/drivers/taskflow/host_failure.py). Masakari takes the newest servers first, and a scenario does not
+ * say which those are. The stopped ones therefore go first, which is the cautious order, because they can
+ * take the room of a running one.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { sizeRefusal } from "../../../model/host-size.ts";
@@ -18,7 +19,7 @@ export class StoppedVms implements Mechanism {
   private readonly failoverHosts: FailoverHosts;
   private readonly reservedHosts: ReservedHosts;
   private readonly search = new HostSearch();
-  /** The stopped VMs of all clusters that evacuate them. `hostOf` has their present hosts. */
+  /** The stopped VMs of all clusters that evacuate them. `hostOf` has their current hosts. */
   private readonly vms: readonly StoppedVm[];
   private readonly hostOf: Int32Array;
   private readonly workers: ReadonlySet<number>;

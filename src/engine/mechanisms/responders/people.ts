@@ -10,7 +10,7 @@ import type { Context } from "../context.ts";
 import { GuestWork, START_GUEST_TASK } from "./guest-work.ts";
 import type { Responders } from "./responders.ts";
 
-/** The stages of a manual restart, in order. */
+/** The stages of a manual restart, in order. `UNASSIGNED` means that no responder has been called. */
 const UNASSIGNED = 0;
 const NOTIFIED = 1;
 const AT_WORK = 2;

@@ -21,7 +21,7 @@ export interface MirrorListener {
   readonly forced: (store: number, side: number) => void;
 }
 
-/** The timers of each mirror. */
+/** The timers of each mirrored datastore. `RESUME` ends the pause of I/O after the loss of an array. */
 const RESUME = 0;
 const RESYNC = 1;
 const TAKEOVER = 2;
@@ -120,7 +120,7 @@ export class Mirrors {
     const wasUp = this.isUp[store] === 1;
     this.reachable[store] = sides;
     this.isUp[store] = isUp ? 1 : 0;
-    // A pause ends early only if the lost array returns.
+    // A pause of I/O ends before its timer only if the lost array returns.
     const isOneAbsent = sides !== this.allSidesOf(store);
     const isPausing = hasLostOne || (queue.isPending(this.timerOf(store, RESUME)) && isOneAbsent);
     this.run(store, RESUME, isUp && wasUp && isPausing, pause);

@@ -37,7 +37,8 @@ export function addKubevirtCompanions(
   const volumes = new ClusterVolumes(manifests, cluster.nodes ?? [], notes);
   const claims = new Set(manifests.claims.map(({ metadata }) => keyOf(metadata)));
   const holdersOf = replicaHostsByVolume(cluster.hosts, manifests);
-  // The KubeVirt reader does not see claims and replicas, so it has recorded these inputs as missing.
+  // The KubeVirt reader has marked these two inputs as missing, because it does not see claims and replicas.
+  // They are supplied here.
   for (const check of ["disks", "replicas"] as const) cluster.facts.missingInputs.delete(check);
   cluster.facts.areCopiesLocated ||= holdersOf.size > 0;
   for (const vm of cluster.vms)
@@ -50,7 +51,8 @@ export function addKubevirtCompanions(
       checkReach(cluster, vm, name, claim);
       checkReplicas(cluster, vm, name, claim, holdersOf.get(claim.volumeName));
     }
-  // The claims decide which VMs can migrate, so this check comes last.
+  // Quotas and budgets are checked last, because their effect depends on which VMs can migrate, which the
+  // claims decide.
   if (notes.keepsLiveState) checkLauncherLimits(cluster, manifests, launchers);
 }
 

@@ -28,7 +28,8 @@ export function budgetsByWorkload(
 ): Map<number, InventoryBudget> {
   const { workloads } = index;
   const pairs = budgets.flatMap((manifest) => {
-    // Rook replaces these budgets as soon as a drain begins, and Longhorn deletes its own.
+    // The budgets of Rook and Longhorn are skipped: Rook replaces its own as soon as a drain begins, and
+    // Longhorn deletes its own.
     if (/^(rook-ceph-osd|instance-manager-)/.test(manifest.metadata.name)) {
       notes.unused("storage operator's budget", labelOf(manifest));
       return [];

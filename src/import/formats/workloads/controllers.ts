@@ -122,11 +122,13 @@ function ofOtherControllers(pods: readonly PodManifest[], notes: WorkloadNotes):
       else notes.unused("standalone pod", labelOf(pod));
       return [];
     }
-    // The pods of all revisions belong together.
+    // The owner of one revision, such as a ReplicaSet, loses its hash suffix below, so that the pods of all
+    // revisions form one workload.
     const isRevision =
       /^Replica/.test(owner.kind ?? "") &&
       Object.keys(pod.metadata.labels).some((key) => /pod-template-hash$|^deploymentconfig$/.test(key));
-    // Longhorn has an InstanceManager for each node, and releases its pod during a drain.
+    // Longhorn has an InstanceManager for each node, and its pod does not block a drain, so it is treated
+    // like a DaemonSet.
     const isPerNode = owner.kind === "InstanceManager";
     const name = isRevision || isPerNode ? owner.name.replace(/-[^-]*$/, "") : owner.name;
     return {

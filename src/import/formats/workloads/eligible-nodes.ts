@@ -142,7 +142,8 @@ export function tolerationSecondsOf(tolerations: readonly Toleration[]): number 
   const taint = { key: UNREACHABLE, effect: "NoExecute" };
   const first = tolerations.find((toleration) => tolerates(toleration, taint));
   if (first !== undefined) return Math.max(0, first.tolerationSeconds ?? Infinity);
-  // A toleration with the right key but another value suppresses the default, yet does not match.
+  // A toleration with the right key but another value keeps admission from adding the default one, yet does
+  // not match the taint. The pod is then evicted at once.
   return tolerations.some((toleration) => tolerates({ ...toleration, operator: "Exists" }, taint))
     ? 0
     : undefined;

@@ -108,7 +108,8 @@ function kindFromFields(item: RawMap): string | undefined {
  */
 export function isWorkload(item: RawMap, listing: Listing): boolean {
   const kind = manifestKindOf(item, listing) ?? "";
-  // A listing without pages is the outline of an unparsed YAML file, whose items have only their kinds.
+  // A large YAML file is first classified without being parsed. Its listing then has no pages, and its items
+  // have only their kinds.
   const isOutline = listing.pages.length === 0;
   if (kind === "Pod") {
     const owners = itemsOf(valueAt(item, ["metadata", "ownerReferences"]));

@@ -26,7 +26,8 @@ export function checkLauncherLimits(
   manifests: Manifests,
   launchers: Launchers,
 ): void {
-  // Only the full export command lists CSINodes, so they show that the cluster has no object of a kind.
+  // A kind without objects still counts as exported if there are CSINodes. Every cluster has those, and only
+  // the full export command lists them.
   const isExported = (kind: string): boolean =>
     manifests.rawOf(kind).size + manifests.rawOf("CSINode").size > 0;
   if (isExported("ResourceQuota")) cluster.facts.missingInputs.delete("quotas");
@@ -113,7 +114,8 @@ function checkBudgets(
     const allowed = disruptionsAllowedBy(budget, manifests, withoutPod.length);
     const refused = `must restart, and the budget ${budget.metadata.name}`;
     for (const [, together] of grouped(selected, ({ host }) => host)) {
-      // A VM that stays off uses up one disruption for good.
+      // A VM that the drain shuts down never becomes ready again, so it permanently uses one of the
+      // disruptions that the budget allows.
       const stayingOff = together.filter((vm) => factOf(vm, "stops")).length;
       for (const vm of together) {
         if (allowed === 0) addFact(vm, "budgets", "blocks", `${refused} allows no disruption`);
@@ -148,7 +150,8 @@ function disruptionsAllowedBy(budget: BudgetManifest, { pods, rawOf }: Manifests
   const ready = pods.filter(
     (pod) => isReady(pod) && selectsLabels(budget, namespaceOf(pod.metadata), pod.metadata.labels),
   );
-  // Any other limit needs a number of replicas, which the owner of a launcher pod lacks.
+  // Only a `minAvailable` that is a count can be evaluated. Any other limit needs the owner's number of
+  // replicas, which a VM does not have, so it allows no eviction.
   const required = Number(budget.spec.minAvailable);
   return Number.isNaN(required) ? 0 : Math.max(0, ready.length + unlisted - required);
 }

@@ -23,7 +23,8 @@ export function podsByWorkload({
     const { name, namespace, labels } = pod.metadata;
     const owner = controllerOf(pod);
     if (owner?.kind && !/^(ReplicaSet|Deployment|StatefulSet|DaemonSet)$/.test(owner.kind)) return undefined;
-    // An Argo Rollout can take its template from a Deployment that has no replicas.
+    // The pod of an Argo Rollout is not matched to a Deployment, because the Rollout may only borrow the
+    // template of one that has no replicas.
     if (labels["rollouts-pod-template-hash"]) return undefined;
     const kind = owner?.kind === "ReplicaSet" ? "Deployment" : owner?.kind;
     const isOfKind = (workload: WorkloadManifest): boolean => workload.kind === (kind ?? workload.kind);

@@ -52,7 +52,7 @@ export function isInScope(
       ) ?? []),
     ])
     .some(({ namespaces, namespaceSelector }) => namespaces.length > 0 || namespaceSelector !== undefined);
-  // The scopes of a pod act like labels, which the scopes of the quota select.
+  // The pod's scopes are written as labels, so that the quota's scopes can be evaluated as a label selector.
   const scopes = {
     [isBestEffort ? "BestEffort" : "NotBestEffort"]: "",
     [hasDeadline ? "Terminating" : "NotTerminating"]: "",

@@ -50,7 +50,8 @@ export function softwareOf(workload: WorkloadManifest, services: readonly Servic
   const stores = running.filter((container) => startsStore(container) || storePortOf(container));
   if (stores.length === 0 && (named === "store" || servedStorePortOf(workload, services)))
     stores.push(...workload.spec.template.spec.containers.slice(0, 1));
-  // A sidecar can carry the store's name, while an image that is given by its digest hides the store itself.
+  // Containers that are only named like a store are checked too, because an image that is given by its digest
+  // does not reveal the software.
   const namesakes = running.filter(({ name }) => softwareKindByName(name) === "store");
   if (stores.length > 0)
     return [...stores, ...namesakes].some((store) => keepsData(workload, store))
@@ -69,7 +70,7 @@ export function softwareOf(workload: WorkloadManifest, services: readonly Servic
 function isAddressed(workload: WorkloadManifest, services: readonly ServiceManifest[]): boolean {
   const containers = runningContainersOf(workload);
   const own = containers.flatMap(({ ports }) => ports);
-  // Any replica of the cluster's DNS can answer any query.
+  // The UDP port of the cluster's DNS is ignored, because any replica can answer any query.
   const isDns = containers.some((container) => /^(coredns|k8s-dns-.*)$/.test(imageNameOf(container)));
   const ports = isDns ? [] : [...own, ...services.flatMap(({ spec }) => spec?.ports ?? [])];
   return (
@@ -162,7 +163,8 @@ export function commandsOf({ command, args }: PodContainer): string[][] {
 
 function startsStore(container: PodContainer): boolean {
   const image = imageNameOf(container);
-  // Arguments that begin with an option belong to the image's own program.
+  // If the arguments begin with an option, they go to the image's entry point, and none of their words is a
+  // program name.
   const hasProgram = container.command.length > 0 || !container.args[0]?.startsWith("-");
   const isStoreCommand = (words: readonly string[]): boolean => {
     const program = words.find((word) => !WRAPPER.test(word)) ?? "";
@@ -182,7 +184,7 @@ function startsStore(container: PodContainer): boolean {
 
 function runsScheduler(container: PodContainer): boolean {
   const words = commandsOf(container).flat();
-  // An option or an address can name a scheduler that runs elsewhere.
+  // Options and addresses are skipped, because they can name a scheduler that runs elsewhere.
   const names = [imageNameOf(container), ...words.filter((word) => !/^-|=|:[/\d]/.test(word))];
   return (
     names.some((name) => softwareKindByName(name) === "singleton") ||
@@ -210,7 +212,7 @@ function hasWritableVolume(workload: WorkloadManifest): boolean {
   const hostPaths = volumes.flatMap(({ name, hostPath }) => (hostPath ? name : []));
   const isWritable = (volume: string): boolean => {
     const uses = mounts.filter(({ name }) => name === volume);
-    // A volume without a mount can be a raw block device.
+    // A volume without a mount may be a raw block device, so it counts as writable.
     return uses.length === 0 || uses.some(({ readOnly }) => !readOnly);
   };
   return hasDerivedClaims(workload) || [...persistentVolumesOf(workload), ...hostPaths].some(isWritable);

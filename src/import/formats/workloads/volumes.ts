@@ -160,7 +160,8 @@ export class ClusterVolumes {
         : metadata.name === className,
     );
     const driver = volume?.spec.csi?.driver ?? storageClass?.provisioner;
-    // The attach controller takes the access modes from the volume. An NFS export is never attached.
+    // As in the attach controller, the access modes of the volume take precedence over those of the claim. An
+    // NFS export is never attached, so it is never exclusive.
     const modes = volume?.spec.accessModes.length
       ? volume.spec.accessModes
       : (claim?.spec?.accessModes ?? []);

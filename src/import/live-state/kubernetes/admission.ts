@@ -19,7 +19,8 @@ export function checkPriorityClasses(cluster: LiveCluster): void {
   const names = cluster.manifests.priorityClasses.map(({ metadata }) => metadata.name);
   const isWhole = names.some((name) => BUILT_IN.test(name));
   for (const live of cluster.movablePods) {
-    // The template comes first, because the class of the live pod may only have been the default.
+    // The class is read from the template, because the live pod's class may only have been the default at the
+    // time.
     const name = live.successor.selecting[0].priorityClassName;
     if (!name || BUILT_IN.test(name) || names.includes(name)) continue;
     const messageSuffix = `gets no successor, because its priority class ${name} does not exist`;

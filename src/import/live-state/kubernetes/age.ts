@@ -3,7 +3,10 @@ import { valueAt } from "../../../scenario/paths.ts";
 import { fieldsOf, itemsOf } from "../../../text/json/values.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
-/** A kubelet renews the heartbeat of its node's conditions at least every five minutes. */
+/**
+ * The timestamps of a condition. They date an export well, because a kubelet renews the heartbeat of its
+ * node's conditions at least every five minutes.
+ */
 const TIMES_OF_CONDITIONS = ["lastHeartbeatTime", "lastTransitionTime", "lastUpdateTime"];
 
 /**

@@ -7,7 +7,10 @@ import type { PodManifest } from "../../formats/workloads/schemas.ts";
 import { exportedAvailability } from "../working-services.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
-/** `api` is the index of the API's service, and `podsOn` has the control plane's static pods by node. */
+/**
+ * Treats NotReady nodes whose control plane pods are ready as running, if the API would otherwise start down.
+ * `api` is the index of the API's service, and `podsOn` has the control plane's static pods by node.
+ */
 export function keepAnsweringApi(
   cluster: LiveCluster,
   api: number,
@@ -17,7 +20,8 @@ export function keepAnsweringApi(
   if (exportedAvailability(draft)({ kind: "service", index: api })) return;
   for (const [{ name, isNotReady }, node] of cluster.nodes) {
     if (!isNotReady || !podsOn.get(name)?.every(isReady)) continue;
-    // A KubeVirt node is also a hypervisor with the same name.
+    // All hosts of this name are corrected, because the model has a KubeVirt node twice: as a node and as a
+    // hypervisor.
     for (const [index, host] of draft.hosts.entries())
       if (host.name === name && host.broken === "NotReady")
         draft.hosts[index] = { ...host, broken: undefined, closed: "NotReady", staysClosed: true };

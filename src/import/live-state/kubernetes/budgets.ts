@@ -53,7 +53,8 @@ export function addBudgets(cluster: LiveCluster): LiveBudget[] {
     if (count > 1) cluster.vary(live, { workload: { budget: NO_EVICTION } });
     else if (!live.workload.operated) cluster.vary(live, { workload: { budget: undefined } });
   }
-  // The operator of a database moves the primary role off a cordoned node, and its budgets follow the roles.
+  // A budget does not decide the eviction of a database's pods. Their operator moves the primary role off a
+  // cordoned node, and its budgets follow the roles.
   const isGoverned = (live: LivePod): boolean =>
     counts.get(live)?.length === 1 && !live.workload.operated?.failover;
   return selections.map((selection) => addBudget(cluster, selection, selection.pods.filter(isGoverned)));

@@ -51,7 +51,8 @@ export function addKubernetes(
   const budgets = addBudgets(cluster);
   joinRookServices(cluster, budgets, addServices(cluster, written, services, running));
 
-  // If several checks refuse a successor, the answer names the first.
+  // The order of these checks matters: if several find that a pod cannot be replaced, the answer gives the
+  // reason of the first.
   checkDeletedClaims(cluster);
   checkLostVolumes(cluster);
   checkJobs(cluster);

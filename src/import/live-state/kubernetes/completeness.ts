@@ -40,7 +40,8 @@ function checkVolumesInUse(cluster: LiveCluster): void {
         hasRemedy: true,
       });
   }
-  // Whatever hid every pod of one node has probably hidden pods on the others too.
+  // The doubt covers all nodes, because a filter that hid every pod of one node has probably hidden pods on
+  // the others too.
   if (bare.length > 0)
     draft.gaps.push({
       text: `Volumes are in use on ${nameList(bare, NAMES_MAX, " and ")}, where the exports have no pods. ${REMEDY}`,

@@ -1,6 +1,6 @@
 /**
- * Marks the placement of Longhorn's and Rook's data replicas as an assumption where the exports omit it, so
- * that it cannot decide a verdict.
+ * Handles Longhorn and Rook volumes whose replica locations the exports omit. The simulated locations are
+ * recorded as an assumption, so that an outage that depends on them is reported as unknown.
  */
 import type { LiveSite } from "../../../analysis/whatif/site.ts";
 import { hasCopiesOnHosts, withCopiesElsewhere } from "../storage.ts";

@@ -10,7 +10,7 @@ import type { ObjectIdentity, PodLabels, PodManifest } from "../../formats/workl
 import { NO_EVICTION } from "./budgets.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
 
-/** The controller manager removes this finalizer itself. */
+/** The finalizer of a Job's pods. It does not block a drain, because the controller manager removes it. */
 const JOB_FINALIZER = "batch.kubernetes.io/job-tracking";
 const MAY_BLOCK = { mayBlock: true, step: "drain" } as const;
 
@@ -47,7 +47,8 @@ function checkWebhook(cluster: LiveCluster, webhook: RequiredWebhook): void {
   if (pods.length === 0 || clientConfig?.service === undefined) return;
   const servers = serversOf(cluster, clientConfig.service);
   const ready = servers.filter(({ pod }) => isReady(pod));
-  // The expressions of `matchConditions` are not evaluated.
+  // The expressions of `matchConditions` are not evaluated, so a webhook that has any is only possibly
+  // called.
   const isConditional = matchConditions.length > 0;
   const need = `Evictions ${isConditional ? "may " : ""}need the webhook ${metadata.name}`;
   if (ready.some((server) => outlastsDrains(cluster, server))) return;

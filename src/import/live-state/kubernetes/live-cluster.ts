@@ -75,7 +75,7 @@ export class LiveCluster {
     this.manifests = manifests;
     this.nodes = nodes;
     this.#hostByName = new Map([...nodes].map(([{ name }, host]) => [name, host]));
-    // The import has already noted what is missing about volumes.
+    // The notes on volumes are discarded here, because the import has already recorded them.
     this.#volumes = new ClusterVolumes(manifests, [...nodes.keys()], { notes: [], unused: () => {} });
   }
 

@@ -61,8 +61,8 @@ export function checkLonghorn(cluster: LiveCluster, hasVms: boolean): void {
 }
 
 /**
- * Returns the reserves for a volume whose Longhorn replicas are not in the exports, so that any of the
- * `nodes` may hold its copies.
+ * Returns the limits on how many nodes may be drained or lost, for a volume whose Longhorn replicas are not
+ * in the exports. Any of the `nodes` may hold its copies.
  */
 function assumedReserves(
   cluster: LiveCluster,

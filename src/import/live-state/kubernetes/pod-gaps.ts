@@ -27,8 +27,8 @@ function schedulingGaps({ successor: { spec }, imported: { label, near }, worklo
   const gaps: string[] = [];
   const template = workload.spec.template.spec;
   const required = template.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
-  // `near` lacks the terms that the import could not convert. The model also checks each term by itself,
-  // whereas Kubernetes requires one pod to match all of them.
+  // The simulation differs from Kubernetes in two cases: if the import could not convert a term into `near`,
+  // and if there are several terms, which Kubernetes requires one pod to match together.
   if (required.length > near.length || required.length > 1)
     gaps.push(`The pod affinity of ${label} is not simulated in full.`);
   const simulated = new Set(requiredRulesOf(template));

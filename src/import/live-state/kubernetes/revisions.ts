@@ -38,14 +38,16 @@ export function nextRevisionOf(
   const raw = cluster.rawOf(workload.kind, workload);
   const status = fieldsOf(raw?.status);
   if (workload.kind !== "StatefulSet") {
-    // Each ReplicaSet replaces its own pods. The exports do not say which one has the current template.
+    // A ReplicaSet replaces a pod with one of the same revision. The Deployment's template is trusted to
+    // describe that revision only if all pods share it and no update is waiting.
     const hash = pod.metadata.labels[DEPLOYMENT_REVISION];
     const isAlone = pods.every(({ metadata }) => metadata.labels[DEPLOYMENT_REVISION] === hash);
     const isPaused = valueAt(raw, ["spec", "paused"]) === true;
     const isOutdated = (isPaused || itemsOf(status.conditions).length > 0) && !status.updatedReplicas;
     return { example: pod, isOfTemplate: isAlone && !isOutdated };
   }
-  // Only the pods below the partition keep the current revision (newVersionedStatefulSetPod).
+  // A StatefulSet recreates a pod from the current revision if its ordinal is below the partition, and
+  // otherwise from the updated one (newVersionedStatefulSetPod).
   const { updateStrategy, ordinals } = workload.spec;
   const ordinal = Number(/\d+$/.exec(pod.metadata.name)?.[0]) - (ordinals?.start ?? 0);
   const kept = updateStrategy?.rollingUpdate

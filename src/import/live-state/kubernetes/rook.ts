@@ -74,7 +74,8 @@ export function joinRookServices(
   const isOfOsds = ({ manifest }: LiveBudget): boolean => manifest.metadata.name.startsWith(OSD);
   for (const { manifest, pods, desired } of ofRook.filter((budget) => !isOfOsds(budget))) {
     const terms = [{ need: Math.min(pods.length, Math.max(1, desired)), parts: pods.map(partOf) }];
-    // A client that names one monitor can use any of them.
+    // Each daemon's own service takes the shared requirement, because a client that names one Ceph monitor
+    // can use any of them.
     for (const service of pods.flatMap(servicesOf))
       draft.model.services[service] = { ...draft.model.services[service], terms };
     const name = keyOf(manifest.metadata).replace(/-pdb$/, "");

@@ -4,7 +4,10 @@ import { fieldsOf, itemsOf, textOf } from "../../../text/json/values.ts";
 import { MINUTE } from "../../../text/units.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
-/** It is assumed that a pod that became ready later than this had been ready before, and lost that state. */
+/**
+ * The longest start time that is believed. A pod that became ready later is assumed to have been ready
+ * before, and to have lost that state in between.
+ */
 const START_TIME_MAX = 30 * MINUTE;
 
 export function addStartTimes(cluster: LiveCluster): void {
@@ -17,7 +20,8 @@ export function addStartTimes(cluster: LiveCluster): void {
         .find(({ type, status }) => type === name && status === "True");
       return Date.parse(textOf(met?.lastTransitionTime)) / 1000;
     };
-    // The end of the init containers is a lower bound, which a later loss of readiness does not move.
+    // After a restart, the Ready condition no longer dates the first start. The end of the init containers is
+    // then used as a lower bound.
     const observedStart = (hasRestarted ? ["Initialized"] : ["Ready", "Initialized"])
       .map((condition) => metAt(condition) - metAt("PodScheduled"))
       .find((seconds) => seconds <= START_TIME_MAX);

@@ -46,7 +46,8 @@ export function exceedancePseudoValues(
 ): Float64Array {
   const { periods, repeats } = exceedances;
   const shares = exceedances.nominal.values().map((count) => count / periods);
-  // Episodes that cannot overlap are spread more evenly over the years than those of a Poisson process.
+  // The chance is corrected upward, because episodes that cannot overlap are spread more evenly over the
+  // years than the events of a Poisson process.
   const spread = 1 + exceedances.blockedShare();
   const rates = exceedances.branched.values().map((rate) => spread * rate);
   const groupOf = (replication: number): number => (uncertainty.isNone ? 0 : parameterSampleOf(replication));

@@ -48,7 +48,7 @@ export function lastingMargins(
   for (const { measure, failures, seconds, outages } of undersampledEffects(accumulator)) {
     if ((measure === "degraded") !== (quantity === "degraded")) continue;
     const perSecond = (quantity === "outages" ? outages : seconds) / accumulator.observed;
-    // At worst, one failure breaches every window of its replication.
+    // As a worst case, each missed failure is assumed to breach every window of its replication.
     const each = quantity === "breaches" ? Math.sign(seconds) : perSecond;
     margins[each < 0 ? "below" : "above"] += scale * failures * Math.abs(each);
   }

@@ -54,8 +54,8 @@ export interface PeriodEstimators {
    */
   readonly withoutOutageOver: (duration: number, downtime?: number) => Interval | undefined;
   /**
-   * Estimators that use only the unforced years. Present if the years synthesized from pooled branches are
-   * unreliable.
+   * Estimators that use only the years of the nominal paths, without forced failures. Present if the years
+   * that are synthesized from forced failures are unreliable.
    */
   readonly unforced?: Pick<PeriodEstimators, "upTo" | "withoutOutageOver">;
 }

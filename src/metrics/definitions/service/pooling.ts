@@ -140,7 +140,7 @@ export function widenedToCoverUnforced(synthesized: Interval, unforced: Interval
   return withIntervalQualifier(covered, "approximate", "approximate, widened to cover the unforced years");
 }
 
-/** Marks a figure that comes from the unforced years alone. */
+/** Marks a figure as computed only from the years of the nominal paths, without forced failures. */
 export function markedAsUnforced(figure: Interval): Interval {
   return withIntervalQualifier(figure, "unforced years", "counted in the unforced years");
 }

@@ -37,7 +37,7 @@ export function forEachVm(
     const body = chainCommands(
       commands({ kubectl: kubectlIn(groups[0].cluster, namespace), object: '"virtualmachine/$vm"' }),
     );
-    // The subshell reports a failure without closing the user's own shell.
+    // The loop runs in a subshell, so that `exit` reports a failure without closing the user's own shell.
     const loop = wrappedShellCommand(
       "(code=0; for vm in",
       vms.map(({ name }) => name),
@@ -58,7 +58,8 @@ function labelOf({ localName }: SiteGroup): Record<string, string> {
     .replace(/[^\w.-]+/g, "-")
     .slice(0, LABEL_MAX)
     .replace(/[_.-]+$/, "");
-  // The value omits the prefix, because `quorate import` uses it as the name of the group of VMs.
+  // The label's value omits the prefix "quorate", because a later `quorate import` names the group of VMs
+  // after that value.
   return { [label]: label.replace(/^quorate[_.-]+/, "") };
 }
 

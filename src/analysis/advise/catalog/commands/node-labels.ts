@@ -29,7 +29,8 @@ export function labelCommands(
   const valueAt = (node: string): string => {
     const { on } = real.host(node);
     const host = below === undefined ? node : on && withoutClusterPrefix(on);
-    // The API server refuses the placeholder as a label value.
+    // An unknown location becomes a placeholder in angle brackets, which the API server rejects until the
+    // user replaces it.
     return (
       (host && (level === "hypervisor" ? host : placeOfHost.get(host))) ??
       `<${level.toUpperCase()}_OF_${node}>`

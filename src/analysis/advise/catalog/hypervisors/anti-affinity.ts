@@ -83,7 +83,7 @@ function ruleFor(group: SiteGroup): Pick<Proposal, "patch" | "setting" | "kind">
       return setting && { patch, setting };
     }
     case "proxmox": {
-      // A rule accepts only the guests that the HA manager controls.
+      // Proxmox VE accepts an affinity rule only for guests that its HA manager controls.
       if (freeHosts <= 0 || (group.recovery ?? cluster.recovery).by !== "automatic") return undefined;
       const words = ["--resources", vms.map(proxmoxResource).join(","), "--", name];
       const line = wrappedShellCommand("ha-manager rules add resource-affinity --affinity negative", words);

@@ -49,7 +49,8 @@ function commandsFor(group: SiteGroup, minAvailable: number): string[] {
   const { kubectl } = workloadTarget(group);
   const { name = "BUDGET_NAME", exists = group.workload?.budget !== undefined } =
     group.imported?.budget ?? {};
-  // Null removes the other limit, because a budget must not have both.
+  // In a merge patch, null removes `maxUnavailable`, which a budget must not have together with
+  // `minAvailable`.
   if (exists)
     return [
       patchCommand({ kubectl, object: sh`${`pdb/${name}`}` }, "merge", {

@@ -18,7 +18,8 @@ function healthCheck(clusterName: string): object {
     status,
     timeoutSeconds: 300,
   }));
-  // The simulated change replaces every node, so the selector includes the control plane.
+  // The selector also matches the control plane, because the simulation assumes that the health check covers
+  // every node.
   const selector = { matchLabels: { "cluster.x-k8s.io/cluster-name": clusterName } };
   return {
     apiVersion: "cluster.x-k8s.io/v1beta2",

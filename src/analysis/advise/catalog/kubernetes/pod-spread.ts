@@ -37,7 +37,8 @@ export const podSpread: CatalogEntry = {
           .map((rule) => Object(rule).over ?? rule);
         const levels = (cluster.below ?? cluster).locations.map(({ level }) => level);
         const keys = [...levels, ...(cluster.below ? ["hypervisor"] : []), "host"];
-        // A constraint over larger units also separates the smaller ones.
+        // Only levels above the widest existing constraint are proposed, because spreading over racks already
+        // spreads over hosts.
         const firstUsed = keys.findIndex(
           (key) => used.includes(key) || imported?.spreadKeys.includes(topologyKeyIn(cluster, key)),
         );

@@ -37,7 +37,7 @@ function spreadOver(
   { level, places }: Locations,
 ): Pick<Proposal, "patch" | "setting" | "kind"> | undefined {
   const { cluster, localName, vms, path } = group;
-  // The VMs are moved to fit the rule, so their initial placement no longer applies.
+  // The patch also removes the initial placement (`in`), because the VMs are moved to satisfy the new rule.
   const patch = patchAt(path, { spread: level, ...(group.initialPlacements.length > 0 && { in: null }) });
   if (cluster.product === "vsphere") {
     const used = places.slice(0, vms.length);

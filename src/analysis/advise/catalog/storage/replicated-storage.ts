@@ -25,7 +25,7 @@ export const replicatedStorage: CatalogEntry = {
       const { cluster, path, areMembers, instances, need, workload } = group;
       const [storage, title] =
         PRODUCTS[cluster.platform === "openshift" ? "openstack" : cluster.product] ?? [];
-      // The members of a quorum or database replicate their own data.
+      // A quorum or database with several members replicates its own data, so it needs no replicated storage.
       const isExposed = areMembers ? instances.length === 1 : need > 0 && !workload?.isDaemon;
       if (workload && !group.matters) return [];
       if (!isExposed || !storage || cluster.hosts.length < 3 || site.storageOf(group).name !== "local")

@@ -63,7 +63,8 @@ function settingFor(
       return shellSetting(`a CRUSH rule with the failure domain ${bucket}`, lines, CRUSH);
     }
     case "longhorn": {
-      // Longhorn knows only the zone label, whose existing values other rules may depend on.
+      // Longhorn spreads replicas only by the zone label. If the nodes already have that label, it is not
+      // reused for racks or rooms, because other rules may depend on its values.
       if (level !== "zone" && cluster.real.labelFor("zone") === ZONE_KEY) return undefined;
       const lines = [
         ...labelCommands(cluster, level, ZONE_KEY),

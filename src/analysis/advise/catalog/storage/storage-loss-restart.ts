@@ -39,7 +39,8 @@ export const storageLossRestart: CatalogEntry = {
           LINES,
           DOCUMENTATION_URLS.vsphereApi,
         ),
-        // The stall ends just after HA has stopped the VMs, which is the worst case.
+        // The hazard is a loss of storage that ends just after HA has stopped the VMs, which is the worst
+        // case for this change.
         hazard: hostOrLocationHazard(cluster, "loses its storage", "hanging", 6),
       })),
 };

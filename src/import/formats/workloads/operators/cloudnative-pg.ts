@@ -60,7 +60,7 @@ function failoverOf({
           String(Number(seconds) + failoverDelay),
         )
       : undefined;
-  // The liveness probe runs every 10 s.
+  // The liveness probe runs every 10 s, so an isolated primary stops within the last 10 s of its timeout.
   const lease = livenessProbeTimeout
     ? `${Math.max(0, livenessProbeTimeout - 10)}s..${livenessProbeTimeout}s`
     : undefined;

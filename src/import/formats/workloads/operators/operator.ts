@@ -41,7 +41,10 @@ export interface Operator {
     /** Returns the name of the database or other cluster to which pods with these labels belong, if any. */
     readonly nameOf: (labels: PodLabels) => string | undefined;
     readonly define: (members: readonly ClusterMember[], around: ClusterSurroundings) => ServiceDefinition;
-    /** The assumption behind `define`, phrased to follow "The need is". */
+    /**
+     * Returns a phrase that says how many members the cluster is assumed to need. It completes the sentence
+     * "The need is ...".
+     */
     readonly needs: (members: readonly ClusterMember[]) => string;
     /**
      * Matches the operator's image. It is set only if the operator itself performs the failovers and creates

@@ -128,7 +128,8 @@ export const strimzi: Operator = {
       return (names) => ({
         needs: brokers[0] && needed(names),
         quorum: voters[0] && { "kafka-metadata": names.podsOf(voters.map(({ id }) => id)) },
-        // This is KRaft's controller.quorum.fetch.timeout.ms. ZooKeeper is assumed to be as fast.
+        // The 2 s are the default of KRaft's controller.quorum.fetch.timeout.ms. ZooKeeper is assumed to be
+        // as fast.
         "election-timeout": voters[0] && "2s",
       });
     },

@@ -1,7 +1,10 @@
 /** Finds the words in a setting that may be host names. Its callers keep only those that name a Service. */
 import { anyProductPattern } from "../../../../catalog/products.ts";
 
-/** Matches the settings whose values are never called, although they can look like addresses. */
+/**
+ * Matches the names of settings that list addresses without calling them, such as NO_PROXY or the allowed
+ * origins of CORS.
+ */
 const NOT_CALLED =
   /no_?proxy|cors|allowed|(^|_)(origins?$|image(_(name|tag))?$|sans?$)|issuer|audience|redirect/;
 /** Matches the last word of a setting that holds something other than a host, as in POSTGRES_USER. */

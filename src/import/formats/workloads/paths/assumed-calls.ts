@@ -11,7 +11,10 @@ import { hasStoreImage } from "./products.ts";
 import { canStoreTelemetry, isTelemetry } from "./purposes.ts";
 import { CALLS_MAX, type GraphWorkload, type ServiceGraph } from "./service-graph.ts";
 
-/** The most assumed calls in one cluster. More could take an estate past the limits of a scenario file. */
+/**
+ * The most calls that are assumed in one cluster. More could make the imported scenario exceed the size
+ * limits of a scenario file.
+ */
 const ASSUMED_MAX = 5000;
 
 /** Returns the services behind Kubernetes Services that an application could need. */
@@ -89,13 +92,15 @@ export function addAssumedCalls(
       if (!isBackend && !hidesSettings) continue;
       for (const { service, workload } of inNamespace.get(caller.namespace) ?? []) {
         const other = helmReleaseOf(workload);
-        // A database is often a release of its own, whose address reaches the application in a Secret.
+        // A database is often installed as a separate Helm release, and its address reaches the application
+        // in a Secret that the import cannot read. Such a store counts as a possible callee.
         const isHidden = hidesSettings && workload.purpose === "store" && !published.has(other ?? "");
         if (isHidden || (isBackend && (release === undefined || other === undefined)))
           sources.set(service, "same namespace");
       }
       for (const { service, workload } of (release && inRelease.get(release)) || []) {
-        // `helm template` writes the namespace into only some objects.
+        // A missing namespace matches any other, because `helm template` writes the namespace into only some
+        // objects.
         const [a, b] = [own, workload].map(({ manifest }) => manifest.metadata.namespace);
         if (!a || !b || a === b) sources.set(service, "same release");
       }
@@ -120,9 +125,9 @@ function mayHideAddresses({ purpose, usesSecret, lacksConfigMap }: GraphWorkload
 }
 
 /**
- * Sets `applications` on the services of one namespace, grouping them by the same rules as assumed calls. A
- * scenario uses that key to add the assumed calls to an entry point that the user names. `published` holds
- * the Helm releases that have an entry point.
+ * Sets `applications` on the services of one namespace, so that a scenario can later assume calls from an
+ * entry point that the user names. The services are grouped by Helm release, as for assumed calls.
+ * `published` holds the releases that already have an entry point.
  */
 function assignApplications(
   members: readonly { service: InventoryService; workload: GraphWorkload }[],
@@ -147,7 +152,8 @@ function assignApplications(
 
 export function helmReleaseOf({ manifest }: GraphWorkload): string | undefined {
   const labels = podLabelsOf(manifest);
-  // An operator labels its pods with the name of their resource, not with that of a Helm release.
+  // On an operator's pods, the instance label names the operator's resource and not a Helm release, so it is
+  // ignored.
   if (manifest.operated || manifest.isDerived) return undefined;
   return labels["app.kubernetes.io/instance"] || labels.release || undefined;
 }

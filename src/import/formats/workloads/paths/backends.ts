@@ -1,6 +1,6 @@
 /**
- * Proposes a service for each workload, for each cluster of an operator, and for workloads that share a
- * Service.
+ * Proposes the services that can answer calls: one for each workload, one for each database or other cluster
+ * that an operator runs, and one for each set of workloads behind the same Service.
  */
 
 import { majority } from "../../../../model/structure/terms.ts";
@@ -168,7 +168,8 @@ export class Backends {
   replicaAt({ service, pod }: ServiceAddress, whole: InventoryService): number | undefined {
     const { kind, metadata, spec } = this.#index.workloads[whole.members[0]];
     if (whole.members.length > 1 || kind !== "StatefulSet") return undefined;
-    // An operator moves the selector of its Service when it fails over.
+    // The selector of an operator's Service is ignored, because the operator points it at another pod when it
+    // fails over.
     const isMoved = this.clusters.has(whole) || service.metadata.ownerReferences?.length;
     const selector = (!isMoved && service.spec?.selector) || {};
     const name = pod ?? selector[POD_NAME_LABEL] ?? `${metadata.name}-${selector[POD_INDEX_LABEL]}`;

@@ -42,7 +42,10 @@ const EXPANSION_MAX = 300;
 export class CallFinder {
   readonly #services: (name: string, namespace?: string) => ServiceManifest[];
   readonly #configMaps: (name: string, namespace?: string) => ConfigMapManifest[];
-  /** The Services in each key of each ConfigMap, because many workloads can share a large one. */
+  /**
+   * Caches the Service addresses that were found in each key of each ConfigMap, because many workloads can
+   * share a large ConfigMap.
+   */
   readonly #inFiles = new Map<string, ServiceAddress[]>();
 
   constructor({ services, read }: Manifests) {
@@ -107,9 +110,9 @@ export class CallFinder {
       [...command, ...args].map(expanded).forEach((word, i, words) => {
         const [, flag = /^-[^=]+$/.exec(words[i - 1] ?? "")?.[0], value = word] =
           /^(-[\w.-]+)=(.*)$/s.exec(word) ?? [];
-        // A bare word without a flag is a command, and the bare value of a `-target` flag selects a component
-        // of the program. Both are passed as the setting "mode", in which a bare word is not taken for a
-        // host.
+        // An argument without a flag is a subcommand, and the value of a `-target` flag selects a part of the
+        // program. Both are scanned under the setting name "mode", so that a plain word such as `web` is not
+        // taken for a host name.
         add("arguments", servicesIn(flag === undefined || /-target$/.test(flag) ? "mode" : flag, value), {
           setting: flag ?? "",
         });

@@ -60,8 +60,8 @@ export function addEntryPoints(
 }
 
 /**
- * Adds calls to an entry point. The calls to its backends stay last, because a scenario removes an entry
- * point when the last callee in its list is removed.
+ * Adds calls to an entry point, ahead of the calls to its backends. The backends must stay last, because a
+ * scenario drops an entry point when the last callee in its list is removed.
  */
 export function addEntryCalls(
   { calls }: InventoryService,
@@ -96,8 +96,8 @@ export function addAuthentication(
       graph.finder.resolve(host, namespace) ?? graph.finder.resolve(host, front?.namespace),
     );
     if (inside) return [inside];
-    // A public address resolves to the backends of the cluster's own routes for that host that need no
-    // authentication. `$host` stands for the host of the request.
+    // A public host name leads back into the cluster, to the backends of those routes for that host that need
+    // no authentication themselves. The variable `$host` stands for the host of the request.
     return (host.startsWith("$") ? (point.hosts ?? []) : [host])
       .flatMap((each) => published.get(each) ?? [])
       .flatMap(({ entry }) => (entry.point.authServers?.length ? [] : entry.backends));
@@ -129,7 +129,8 @@ export function keepApplicationEntries(
   const fronts = new Set(entries.flatMap(({ front }) => front ?? []));
   const isRouter = (backend: InventoryService): boolean => {
     const { manifest, mentions } = graph.workloadOf(backend);
-    // An API gateway with its routes in a file is the front of an application.
+    // An API gateway such as Kong that reads its routes from a ConfigMap counts as part of the application,
+    // and not as a mere ingress controller.
     const hasOwnRoutes =
       /kong|apisix|traefik/.test(programOf(manifest)) &&
       mentions.some(({ isWholesale }) => isWholesale) &&

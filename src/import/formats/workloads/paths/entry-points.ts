@@ -128,7 +128,8 @@ export function entryPointsOf({ services, ingresses, read }: Manifests, index: W
       .flatMap((kind) => read(kind, GATEWAY_ROUTE))
       .flatMap(({ metadata, spec }) => {
         const parents = targetsOf(spec?.parentRefs, "Gateway", metadata);
-        // A route whose parents are Services belongs to a mesh.
+        // A route that has parents but no Gateway among them belongs to a service mesh, and is no entry
+        // point.
         if (parents.length === 0 && spec?.parentRefs.length) return [];
         const backends = targetsOf(
           spec?.rules.flatMap(({ backendRefs }) => backendRefs),

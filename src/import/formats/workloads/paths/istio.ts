@@ -50,7 +50,10 @@ export interface IstioRoute extends NamedObject {
   readonly backends: readonly ObjectIdentity[];
   readonly hosts: readonly string[];
   readonly gateway: string;
-  /** The workloads that its Gateways select. It is undefined if the files have none of the Gateways. */
+  /**
+   * The proxy workloads that the VirtualService's Gateways select. It is undefined if the files have none of
+   * those Gateways.
+   */
   readonly proxies?: readonly number[];
 }
 

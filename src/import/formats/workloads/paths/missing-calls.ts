@@ -38,8 +38,8 @@ export function noteMissingCalls(
     noteOn(notes, "too-many-addresses", manifests, { ...options, details: { limit: CALLS_MAX } });
   noteUncalled(graph, entries, notes);
   noteWorkers(graph, entries, notes);
-  // Calls are assumed only for entry points, which a user can also declare or leave out. Applications in a
-  // namespace that no entry point reaches therefore get a note instead.
+  // Calls are assumed only from entry points. Applications in a namespace that no entry point reaches may
+  // call each other unseen, so the user gets a note about them.
   const required = withCallees(entries);
   const outside = grouped(possibleCallees(graph), ({ namespace }) => namespace)
     .flatMap(([, same]) => (same.length > 1 && !same.some((each) => required.has(each)) ? same : []))
@@ -47,7 +47,10 @@ export function noteMissingCalls(
   addNote(notes, "hidden-calls", outside, { services: outside });
 }
 
-/** Services whose calls may be incomplete, with the workloads that cause this. */
+/**
+ * The services for which the import may have missed calls, with the workloads whose settings it could not
+ * fully read.
+ */
 interface CallersWithGap {
   readonly services: readonly InventoryService[];
   readonly manifests: readonly NamedObject[];
@@ -92,8 +95,8 @@ function noteUncalled(graph: ServiceGraph, entries: readonly InventoryService[],
     concerns: entries.length > 0 ? entries : undefined,
     callees: unreached,
   });
-  // The candidates are the stores that some entry point requires, and the other services that no entry point
-  // requires.
+  // Two kinds of service may be missing a caller: a store that another entry point uses, and any other
+  // service that no entry point uses at all.
   const nearby = new Map(
     grouped(
       possibleCallees(graph).filter((service) => isStore(service) === isReached(service)),

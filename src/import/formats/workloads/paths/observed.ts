@@ -59,7 +59,8 @@ export function addObservedCalls(
     .filter((service) => graph.isCaller(service))
     .flatMap((service) => service.members.map((id) => ({ id, service })));
   const servicesOf = new Map(grouped(memberships, ({ id }) => id));
-  // A controller serves many routes, each of which needs only its own backends.
+  // An ingress controller's observed calls are kept apart, because it serves many routes, and each route
+  // needs only its own backends.
   const routers = new Set(entries.flatMap(({ front }) => front?.members ?? []));
   for (const { caller, callee } of observed) {
     const [callers, callees] = [

@@ -48,7 +48,10 @@ export function requestPaths(
   return { services, webhooks };
 }
 
-/** Marks the service of a single workload as internal if callers only use it together with others. */
+/**
+ * Marks a workload's own service as internal if the workload shares a Service with others, and nothing calls
+ * it individually.
+ */
 function demoteAlternatives(services: readonly InventoryService[]): void {
   const shared = new Set(services.flatMap(({ members }) => (members.length > 1 ? members : [])));
   const called = new Set(services.flatMap(({ calls }) => [...calls.keys()]));

@@ -120,7 +120,8 @@ export class ServiceGraph {
   #addCallsOf(caller: InventoryService, id: number): void {
     const workload = this.workloads[id];
     const mentions = workload.mentions.flatMap((mention) => {
-      // A workload that names its own Service is finding its peers.
+      // Addresses of the workload's own Service are dropped, because they serve to find peers and are no
+      // dependency.
       const others = mention.addresses.filter(({ service }) => !this.backends.behind(service).includes(id));
       return grouped(others, ({ service }) => this.targetOf(service)).map(([target, addresses]) => ({
         ...mention,
@@ -131,7 +132,7 @@ export class ServiceGraph {
     const isFrontOfTelemetry =
       isReverseProxy(workload.manifest) &&
       mentions.every(({ target }) => target && isTelemetry(this.workloadOf(target)));
-    // The configuration of a replica names only its primary.
+    // A workload whose only callee runs the same program is taken to be a replica that names its primary.
     const isReplica =
       new Set(mentions.map(({ target }) => target)).size === 1 &&
       mentions.every(
@@ -145,7 +146,8 @@ export class ServiceGraph {
         this.workloadOf(target).purpose !== "store" &&
         !isTelemetry(this.workloadOf(target)),
     );
-    // The export does not say which routes of a gateway its users need.
+    // A gateway with several backends needs only one of them for each request, and the export does not say
+    // which routes matter to its users.
     const routes = isGateway(workload.manifest) && backends.length > 1 ? backends : [];
     for (const { target, addresses, source, ...evidence } of mentions) {
       if (target === undefined) {
@@ -177,8 +179,9 @@ export class ServiceGraph {
   }
 
   /**
-   * Returns the services behind the Kubernetes Services that `isWanted` accepts. Each maps to a function that
-   * returns the service of a single pod if those Services select only one, and otherwise the service itself.
+   * Finds the proposed services behind the Kubernetes Services that `isWanted` accepts. Each maps to a
+   * function that returns what a caller needs: the service of a single pod if those Services select only that
+   * pod, and otherwise the whole service.
    */
   targets(isWanted: (service: ServiceManifest) => boolean): Map<InventoryService, () => InventoryService> {
     const served = [...this.#targets].flatMap(([service, whole]) =>
