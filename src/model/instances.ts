@@ -146,13 +146,16 @@ export interface Instance {
    */
   readonly beginsOn?: readonly number[];
   readonly variant?: ReplicaVariant;
-  /** The priority of each host that the HA rule of a Proxmox VE guest lists. Only a real site has these. */
+  /**
+   * The priority of each host that the HA rule of a Proxmox VE guest lists. Only the models that `whatif`
+   * builds from exports have this field.
+   */
   readonly hostPriorities?: ReadonlyMap<number, number>;
 }
 
 /**
- * The ways in which the pods of one replica differ from the settings of its group. Only the snapshot of a
- * real site has variants.
+ * The ways in which the pods of one replica differ from the settings of its group. Only the models that
+ * `whatif` builds from exports have variants.
  */
 export interface ReplicaVariant extends Partial<Pick<InstanceGroup, "reservedCpu" | "reservedMemory">> {
   readonly workload?: Partial<Workload>;

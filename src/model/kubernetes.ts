@@ -216,7 +216,10 @@ export interface ScriptedAction {
   readonly isBroken: boolean;
 }
 
-/** One resource of a ResourceQuota. Only the snapshot of a real site has quotas. */
+/**
+ * The limit that a ResourceQuota sets on one resource. Only the models that `whatif` builds from exports have
+ * quotas.
+ */
 export interface PodQuota {
   /** The maximum amount of the resource that the pods of `users` may use in total. */
   readonly limit: number;

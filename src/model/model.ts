@@ -65,17 +65,20 @@ export interface Model {
   /** If true, a run neither attributes outages nor stores them. */
   readonly isMetricsOnly?: true;
   /**
-   * Set if the model is a snapshot of a real site. Each instance then begins on its `beginsOn` whatever the
-   * rules say, and a pod whose list is empty stays Pending.
+   * Set if `whatif` built the model from the current state of a real site. Each instance then begins on its
+   * `beginsOn` whatever the rules say, and a pod whose list is empty stays Pending.
    */
   readonly liveState?: LiveState;
 }
 
-/** The information that the snapshot of a real site has in addition to a scenario. */
+/** The additional information in a model that `whatif` builds from the current state of a real site. */
 export interface LiveState {
-  /** The nodes whose pods are never evicted by a taint. */
+  /** The nodes that the exports show as already down. The simulation never evicts their pods by a taint. */
   readonly brokenNodes: ReadonlySet<number>;
-  /** Returns whether a drain may live-migrate `instance` to a host that could restart it. */
+  /**
+   * Returns whether a drain may live-migrate `instance` to a host on which it could restart. Some
+   * restrictions apply only to live migration.
+   */
   readonly mayMigrate: (instance: number, target: number) => boolean;
   readonly quotas: readonly PodQuota[];
   /** True if a drain first migrates the VMs that fit on the fewest hosts. */

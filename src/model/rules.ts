@@ -24,9 +24,15 @@ export interface Rule {
   readonly maxSkew?: number;
   /** For a "separate" rule, how many instances may share a place. The default is 1. */
   readonly mostPerPlace?: number;
-  /** For a "pin" rule, true if it stands for missing hardware or storage, of which HA does not know. */
+  /**
+   * For a "pin" rule, true if it represents missing hardware or storage instead of a configured rule. Proxmox
+   * VE's HA does not know of such a restriction, and can choose a host that violates it.
+   */
   readonly isUnknownToHa?: boolean;
-  /** For a "separate" rule, true if a migrating instance also excludes itself from its present place. */
+  /**
+   * For a "separate" rule, true if a migrating instance conflicts with its own old pod, and so cannot move
+   * within its current host or domain.
+   */
   readonly countsOldPod?: boolean;
 }
 

@@ -3,11 +3,17 @@ import type { Distribution } from "../../kernel/distributions.ts";
 
 export interface MigrationPolicy {
   readonly enabled: boolean;
-  /** Whether a migrating VM has two pods, of which the old one counts for required anti-affinity. */
+  /**
+   * Whether a migrating VM has two pods, as in KubeVirt, so that required anti-affinity keeps the new pod out
+   * of the old one's host or zone.
+   */
   readonly countsOldPod?: boolean;
   /** Whether a VM cannot migrate again while the pod of a failed migration is on a lost target. */
   readonly awaitsTargetPod?: boolean;
-  /** The seconds for which a drain's migration without a target counts against the concurrency limits. */
+  /**
+   * The seconds for which a migration that finds no target host still occupies one of the concurrent
+   * migration slots.
+   */
   readonly pendingTimeout?: number;
   /** The maximum number of concurrent migrations to or from one host. */
   readonly perHost: number;

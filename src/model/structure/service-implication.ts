@@ -26,7 +26,8 @@ export function implicationTestOf(
     if (less === more || termSets[less].length === 0) return false;
     const itself = termSetOf({ need: 1, parts: [{ kind: "service", index: less }] });
     const isNeeded = termSets[more].some((other) => isImpliedBy(itself, other));
-    // A service with data is also down during a failover or a restore, while its terms may be met.
+    // A service with data is excluded, because it is also down during a failover or a restore, even while its
+    // requirements are met.
     if (isNeeded || services[less].failsItself || services[less].hasData) return isNeeded;
     return termSets[less].every((term) => termSets[more].some((other) => isImpliedBy(term, other)));
   };

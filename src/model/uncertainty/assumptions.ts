@@ -15,12 +15,15 @@ export interface Assumptions {
   readonly cascades: readonly CascadeScalings[];
   /** The number of the first instance among all components. */
   readonly firstInstance: number;
-  /** For each instance, the index in `recoveries` that describes how its recovery scales. */
+  /**
+   * For each instance, the index of the entry in `recoveries` that says which assumed values determine its
+   * recovery time.
+   */
   readonly recoveryOf: Int32Array;
   readonly recoveries: readonly RecoveryScalings[];
   /** The number of the first quorum among all components. */
   readonly firstQuorum: number;
-  /** The scaling of each quorum's restore time. */
+  /** For each quorum, how its restore time depends on the assumed values. */
   readonly restores: readonly Scaling[];
   readonly withData: readonly DataScalings[];
 }
@@ -63,9 +66,11 @@ export interface FailureScalings {
    */
   readonly parts?: readonly number[];
   readonly frequency: Scaling;
-  /** The scaling of the chance that the failed component's backup generator or battery also fails. */
+  /**
+   * How the chance that the failed component's generator or battery also fails depends on the assumed values.
+   */
   readonly standby: Scaling;
-  /** The scaling of the total time for which the component stays failed. */
+  /** How the total time for which the component stays failed depends on the assumed values. */
   readonly duration: Scaling;
   /**
    * The individual times that add up to `duration`, for comparison with the time that a failover takes.

@@ -33,7 +33,7 @@ export function similarWarnings(scenarios: readonly WarnedScenario[]): WarningOc
 
 function keyOf({ warning }: WarningOccurrence): string {
   const { code, location, figures } = warning;
-  // Each mistyped path needs its own correction.
+  // Warnings about mistyped paths are never merged, because each path needs its own correction.
   const place = code === "mistyped-variant-path" ? location?.path : (figures.path ?? location === undefined);
   return JSON.stringify([statementOf(warning), place]);
 }

@@ -170,7 +170,7 @@ function peopleCell(row: Recovery): string | undefined {
   if (outage_share === 0) return undefined;
   if (unrecovered_share === outage_share) return "to repair";
   if (people_share === 0) return unrecovered_share > 0 ? "to repair" : "no";
-  // Half a replication covers the rounding error of the sum.
+  // The tolerance of half a replication absorbs the rounding error of the summed shares.
   const isAlways = people_share + unrecovered_share > outage_share - 0.5 / row.replications;
   return isAlways ? "yes" : "at times";
 }

@@ -274,7 +274,7 @@ function eventLines(lines: readonly EventLine[], start: number, { colors, width 
     const inset = times[i] === "" ? GAP : "";
     const head = [times[i].padStart(timeWidth), offsets[i].padStart(offsetWidth), inset].join(GAP);
     const hanging = " ".repeat(head.length) + GAP;
-    // A duration in two units, such as "8 min 14 s", stays on one line.
+    // The spaces in a duration such as "8 min 14 s" become no-break spaces, so that it stays on one line.
     const sentence = withNoBreakSpaces(line.text).replaceAll(/(?<=\d\u00a0(?:d|h|min)) (?=\d)/g, "\u00a0");
     return wrap(sentence, Math.max(20, width - hanging.length)).map(
       (part, row) => `${row === 0 ? colors.dim(head) : hanging}${painters[line.tone](part)}\n`,

@@ -115,7 +115,7 @@ export function shortfallLines(
   target: ResumeTarget | undefined,
   isTimed: boolean,
 ): Line[] {
-  // One command extends all scenarios of a batch, so their services cannot be continued separately.
+  // A batch gets one command for all its scenarios, because `resume` cannot extend them separately.
   const groups = target?.isBatch ? [ANY] : [AT_LIMIT, [WITHOUT_SLO]];
   return groups.flatMap((codes) => {
     const shortfall = shortfallOf(runs, target, codes);

@@ -149,7 +149,8 @@ function hostLossSentence(
   const start = `N-1: if ${name} loses its largest host (${without.host}),`;
   if (without.homeless > 0)
     return `${start} there is no capacity for ${pluralize(without.homeless, "instance")}.`;
-  // All instances find a host after the loss, but some platforms manage that by overcommitting memory.
+  // Every instance finds a host after the loss, but on some platforms only by overcommitting memory, which
+  // the text then mentions.
   const isOvercommitted = asked_memory_bytes > memory_bytes - without.memory_bytes;
   return `${start} ${isOvercommitted ? "memory is overcommitted" : "all instances still fit"}.`;
 }

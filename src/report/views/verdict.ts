@@ -285,7 +285,8 @@ function breachClause({ estimates, measure, budget = {} }: Threshold): string {
   const [window, year] = [estimates?.windowBreach, estimates?.yearBreach].map(chanceCell);
   if (window === undefined)
     return `the chance of a breach is unknown without a whole ${formatWindow(budget)}`;
-  // The verdict on a share of windows or years has already stated that share.
+  // The clause is omitted for an SLO on a share of windows or years, because its verdict has already stated
+  // that share.
   const chances = [
     ...(measure === "windows" && year ? [] : [`${joinEstimateAndInterval(window)} per window`]),
     ...(measure === "years" || !year ? [] : [`${joinEstimateAndInterval(year)} in a year`]),

@@ -132,7 +132,7 @@ function workOf({
     text,
     files,
   ]);
-  // The confidence level decides which designs a search tries.
+  // The confidence level is part of the work of a search, because it decides which designs the search tries.
   const search = command === "advise" || command === "size" ? [confidence, size && SIZING.parse(size)] : [];
   return [
     command,
@@ -221,7 +221,7 @@ const SIZE = z.object({
   replications: z
     .object({ finished: z.int().nonnegative(), per_point: COUNT.optional() })
     .default({ finished: 0 }),
-  /** Only a sweep has designs of this form. */
+  /** The replications of each design. Only the run.json of a sweep has this field in this form. */
   designs: z.array(z.object({ replications: z.int().nonnegative() })).catch([]),
 });
 

@@ -22,8 +22,8 @@ export const WORK_PER_THREAD = 2_000_000;
 const INSTANCES_PER_COST_UNIT = 300;
 
 /**
- * The expected cost of a run's replication relative to a pilot replication (measured with the reference
- * scenario). It is lower because a run simulates only the branches that its precision needs.
+ * The expected cost of a run's replication relative to a pilot replication, measured with the reference
+ * scenario. It is below 1 because a run simulates only the branches that its precision needs.
  */
 const RUN_COST_SHARE = 0.5;
 
@@ -72,7 +72,7 @@ export class ThreadCount {
   /** Returns the number of threads for the work that remains when `task` starts. */
   wantedFor(task: ModelTask): number {
     const { first, count } = task.range ?? { first: task.from, count: task.to - task.from };
-    // A pilot is followed by a run of every model.
+    // During a pilot, the work of the runs that follow it, one for every model, is counted too.
     const later = task.isTuning
       ? RUN_COST_SHARE * REPLICATIONS_MIN * this.#models.length
       : count * (this.#models.length - 1 - task.model);

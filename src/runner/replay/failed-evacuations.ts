@@ -1,7 +1,10 @@
-/** Finds the events with which a platform leaves instances to responders. */
+/**
+ * Finds the timeline events in which a platform gives up on restarting an instance, and leaves it to
+ * responders.
+ */
 import { TIMELINE_EVENTS, type TimelineEvent } from "../../engine/timeline/table.ts";
 
-/** The reason for each such event, as a clause. */
+/** For each event in which a platform gives up on an instance, the reason as a clause. */
 export const FAILED_EVACUATIONS: Partial<Record<TimelineEvent, string>> = {
   "evacuation failed by storage": "the storage was down during the evacuation",
   "evacuation failed by host return": "the host returned during its evacuation",
@@ -10,7 +13,10 @@ export const FAILED_EVACUATIONS: Partial<Record<TimelineEvent, string>> = {
   "withheld for reserve": "no reserved host was left",
 };
 
-/** Takes an event's code in a timeline's column "event". */
+/**
+ * Returns whether an event is one with which a platform gives up on an instance. It takes the event's code
+ * from a timeline's column "event".
+ */
 export function isFailedEvacuation(event: number): boolean {
   return TIMELINE_EVENTS[event] in FAILED_EVACUATIONS;
 }

@@ -8,7 +8,8 @@ const SECTIONS = ["domains", "clusters", "hosts", "instances", "services", "chan
 /** Shortens `domains.array.failures.outage.mtbf` to `array outage mtbf`. */
 export function parameterName(path: string): string {
   const keys = parsePath(path);
-  // These internal parameters are named after the scenario keys that replace them.
+  // These internal parameters have no scenario key of their own, so each is shown under the name of the key
+  // that a user would set instead.
   if (/^policies\.recovery\.(operator|response)$/.test(keys.slice(2).join("."))) return "people response";
   if (keys[0] === "services" && keys[2] === "quorum" && keys[4] === "restore") return `${keys[1]} rebuild`;
   const words = keys.filter((key, i) => i % 2 === 1 || i === keys.length - 1 || !SECTIONS.includes(key));

@@ -82,7 +82,7 @@ function causeRows({ risks, causes, run }: Result, shown: readonly ServiceResult
       ({ cause }) => cause,
     ),
   );
-  // A service without an error budget counts as allowing a whole year of downtime.
+  // For this ranking, a service without an error budget counts as allowing a whole year of downtime.
   const budgetUsed = ({ service, downtime_s_per_year: downtime }: ServiceCause): number =>
     downtime / (services.get(service)!.metrics.error_budget?.estimate || YEAR);
   const order = (a: ServiceCause, b: ServiceCause): number =>

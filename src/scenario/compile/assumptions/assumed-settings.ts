@@ -103,7 +103,8 @@ export class AssumedSettings {
         name,
         assumption,
         errorFactor: range!.errorFactor,
-        // The delay after which a running generator fails is the inverse of its failure rate.
+        // A generator that fails while running has a delay instead of a rate, so the delay scales with the
+        // inverse of the assumed failure rate.
         isRate: (isRateKey(key) && key !== "chance") || key === "after",
         ...("value" in chance && { chance: Number(chance.value) }),
       }) - 1

@@ -143,7 +143,8 @@ class AssumptionCompiler {
       resetBy === "people"
         ? this.#responseIn(groups[instances[subject].group].cluster)
         : [meanOf(crews[crew]?.onCall ?? crews[crew]?.response)];
-    // For hardware, the wait for a responder is part of the repair phase.
+    // Hardware gets no separate scaling for the operator's phase, because its wait for a responder is part of
+    // the repair phase.
     const isHardware = owner === "host" || owner === "domain";
     return {
       cause,
