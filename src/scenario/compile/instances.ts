@@ -367,7 +367,8 @@ export function addRealVms({ scenario, names, instances }: Compilation): void {
 
 /**
  * Sets the initial host of each real VM that a service refers to. That is the VM's host in the export, if its
- * cluster still has that host. A script asks about particular hosts, so it gets that placement for all VMs.
+ * cluster still has that host. If the scenario has a script, all VMs get their real hosts, because a script
+ * fails particular hosts.
  */
 export function placeNamedVms({ scenario, names, instances, groups, clusters }: Compilation): void {
   const hasScript = (scenario.script?.lines.length ?? 0) > 0;

@@ -8,7 +8,9 @@ import { mergedRecoveryPolicy } from "../schema/cluster-policies.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
 import type { InstanceGroupSpec } from "../schema/instances.ts";
 
-/** Returns whether the group's run strategy never starts a VM. */
+/**
+ * Returns whether the group's KubeVirt run strategy, such as Manual, leaves every start of a VM to a person.
+ */
 export function isStartedByHand({ runStrategy }: InstanceGroupSpec): boolean {
   return runStrategy === "Manual" || runStrategy === "Once";
 }
@@ -27,7 +29,10 @@ export function restartSettingsOf(
   return { ...(recovery && { recovery }), ...(staysOff && { staysOffAfterShutdown: true }) };
 }
 
-/** Merges a group's own `recovery` over the platform's policies. */
+/**
+ * Returns the recovery policy of an instance group: the platform's policy, overridden by the group's own key
+ * `recovery`.
+ */
 function recoveryOf({ on }: ClusterSpec, { policies, values }: SelectedChoice): GroupRecovery {
   const { by, restartOnReturn } = mergedRecoveryPolicy(on.policies, policies({}));
   return {

@@ -211,8 +211,8 @@ function allowedHosts(
     return allowed;
   }
   for (const place of places) for (const host of requireHostsAt(compilation, scope, place)) allowed[host] = 1;
-  // An affinity rule can allow instances on a dedicated controller, unless the controller has no disks, as is
-  // the case for those that a translation creates.
+  // A host affinity rule can allow instances on a dedicated controller. The exception is a controller without
+  // disks, such as those that `translate` adds.
   for (const host of closed) if (compilation.hosts[host].disk === 0) allowed[host] = 0;
   return allowed;
 }

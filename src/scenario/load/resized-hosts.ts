@@ -36,7 +36,8 @@ export function withResizedHosts(written: RawMap, originals: readonly RawMap[]):
     const changed = earlier.filter((groups) => JSON.stringify(groups) !== JSON.stringify(hosts));
     if (changed.length === 0) return { ...cluster, hosts };
     const kept = new Set(listedHostNames(hosts));
-    // A group without a list of names numbers its hosts, and a numbered name can equal an old name.
+    // The hosts of a group without a list of names get numbered names, which are collected here because one
+    // of them can equal an old name.
     const isNumbered = (host: string): boolean => {
       const [, key = "", number] = /^(.*)-(\d\d+)$/.exec(host) ?? [];
       const group = valueAt(hosts, [key]);

@@ -49,7 +49,8 @@ export function eventColumn(
       if (!isDated && part !== undefined) (event.isStart ? failed : repaired).add(table.peek(row, part).text);
     }
     if (starts.size === 0 || ends.size === 0) return false;
-    // A table of lifetimes also has numbers next to "failed" and "ok", but only one row for each component.
+    // A table of lifetimes also has the words "failed" and "ok" next to numbers. It differs from a log of
+    // events in having only one row for each component.
     if (!isDated && ![...failed].some((name) => repaired.has(name)) && !starts.has("start")) return false;
     if (hasDurations) return [...ends].some((word) => WORKING.test(word) || word === "end");
     const isTicketStatus = /stat/i.test(table.names[column]) && /creat|open/i.test(table.names[time]);

@@ -87,7 +87,8 @@ const TERM = /(\d+(?:[.,]\d+)?) ?([a-z]+)\.?(?:,? and |,? ?)/giy;
  */
 export function parseLength(written: string, unit: string | undefined): ParsedLength {
   if (written.length > 80) return "invalid";
-  // ServiceNow stores a duration as a time after the start of 1970.
+  // ServiceNow stores a duration as a timestamp in 1970, so the duration is the time since the start of that
+  // year.
   const text = written
     .replaceAll(/\s+/g, " ")
     .replace(/^1970-01-(\d\d) (.*?)Z?$/, (_, day: string, clock: string) => `${Number(day) - 1}d ${clock}`);

@@ -96,7 +96,8 @@ function agentsOf(compilation: Compilation, group: number, name: Name): StartNee
       name.path,
       `"${name.name}" has no pod on ${hosts[unserved].name}, where this workload may run; give both the same "in"`,
     );
-  // Pods reach the DaemonSet pod on their own node directly, without a Kubernetes Service.
+  // The DaemonSet is marked as needing no Service, because pods reach the DaemonSet pod on their own node
+  // directly.
   for (const set of sets) change(compilation, set, { isDirect: true });
   return agents;
 }

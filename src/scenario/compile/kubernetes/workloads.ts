@@ -56,7 +56,8 @@ export function addWorkloads(compilation: Compilation, cluster: number): void {
     const written = (groupSpec as GroupSpec).workload as WorkloadSpec;
     const group = groups[first + i];
     const path = ["clusters", name, "instances", key];
-    // The scheduler counts the pods of each workload on each node.
+    // The scheduler keeps a count for each workload on each node, so those counts are charged against the
+    // model's size limit.
     compilation.limits.take("ties", hosts.length / 10, path);
     const allowed = pins.get(ruleName(group.name, "in"));
     const policy = String(spec.platform.values["node-down-pod-deletion-policy"]);

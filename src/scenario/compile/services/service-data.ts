@@ -43,7 +43,8 @@ export function primaryAndStandbysOf(
   const groups = [...primary, ...standbys].map((name) =>
     partsNamed(name, ["service", "instance", "host"], "instance group, host or service"),
   );
-  // A standby may repeat the primary, as in `primary: pg-2` with `standbys: pg`.
+  // The primary is removed from the standbys, because they may name its whole group, as in `primary: pg-2`
+  // with `standbys: pg`.
   const members = [...new Map(groups.flat().map((part) => [`${part.kind} ${part.index}`, part])).values()];
   const path = ["services", key, "primary"];
   if (members.length > MEMBERS_MAX)
