@@ -19,7 +19,10 @@ export type ClosingTask = { readonly model: number } & (
   | { readonly kind: "prescan" | "unlucky" }
   | {
       readonly kind: "path";
-      /** The request has a model only if uncertain parameters make it differ from the one in the setup. */
+      /**
+       * The sample path to record. Its `model` is set only if uncertain parameters make it differ from the
+       * model in the worker setup.
+       */
       readonly request: Omit<PathRequest, "model"> & { readonly model: Model | undefined };
     }
 );
@@ -40,7 +43,8 @@ export function runClosingTask(
   try {
     if (task.kind === "placements") return { ok: true, value: sampledPlacements(model, task.count) };
     if (task.kind === "prescan") {
-      // A structure has no name, but an error must say which scenario caused it.
+      // `structureOf` removes the model's name. Restore it, because an error must say which scenario caused
+      // it.
       return { ok: true, value: prescanOutages({ ...structureOf(model), name: model.name }) };
     }
     if (task.kind !== "path") return { ok: true, value: unluckyPlacements(model) };

@@ -26,7 +26,8 @@ const KEPT = 4;
 const simulators = new Map<string, Simulator>();
 
 function simulatorFor({ key, model, faultless, plan, isTuning }: DesignTask): Simulator {
-  // Importance sampling is tuned with all uncertain parameters at their medians.
+  // Sample the uncertain parameters except in the pilot, which tunes importance sampling with all of them at
+  // their medians.
   const isSampled = model.unknowns !== undefined && !isTuning;
   const name = `${key} ${isSampled} ${plan === undefined}`;
   const simulator =

@@ -75,8 +75,8 @@ export function findPath(
   if (plan === undefined) return undefined;
   const simulation = branching();
   if (reweighted !== undefined) simulation.reweight(model.processes.map(({ lifetime }) => lifetime));
-  // The stored importance-sampling plan has injection rates for each group of similar failures. Another
-  // version of the simulator may have formed different groups, which makes the plan unusable.
+  // Give up if the stored plan has rates for a different number of failure classes. Another version of the
+  // simulator may have grouped the failures differently.
   const classes = simulation.classes.length;
   if (plan.frequencies.length !== stratumCount(strataOf(model, classes)) * classes) return undefined;
   const branch = simulation.findBranchPath(number, seed, replication, plan);

@@ -20,7 +20,8 @@ export function createTaskHandler(
    */
   const sampled = new Map<number, ParameterSampleSimulator>();
   const simulatorFor = ({ model, plan, isTuning }: ModelTask) => {
-    // Importance sampling is tuned with all uncertain parameters at their medians.
+    // Sample the uncertain parameters except in the pilot, which tunes importance sampling with all of them
+    // at their medians.
     if (models[model].unknowns !== undefined && !isTuning) {
       if (Sampler === undefined)
         throw new Error("the parameter sampler was not loaded for a model with uncertain parameters");

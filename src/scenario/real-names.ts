@@ -34,7 +34,7 @@ const HOST = z.object({
   on: text,
 });
 
-/** `resource` is the ID of a guest in Proxmox VE, such as vm:100 or ct:101. */
+/** The schema of a real VM. `resource` is the ID of a guest in Proxmox VE, such as vm:100 or ct:101. */
 const VM = z.object({ name: z.string(), namespace: text, resource: text });
 
 const WORKLOAD = z.object({
@@ -59,7 +59,10 @@ const WORKLOAD = z.object({
   budget: z.object({ name: z.string(), exists: z.boolean() }).optional(),
 });
 
-/** The keys of `hosts`, `vms` and `workloads` are the estate's names of hosts and groups. */
+/**
+ * The schema of one cluster's real objects. The keys of `hosts`, `vms` and `workloads` are the estate's names
+ * of hosts and groups.
+ */
 const CLUSTER = z.object({
   name: text,
   /** The vSphere datacenter, if another cluster has the same name. */

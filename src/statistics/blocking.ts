@@ -35,7 +35,7 @@ export function withDeadTime(
   periods: number,
 ): Episodes {
   const { weights } = episodes;
-  // Two random times in a period are less than t apart with probability 2 t - t^2.
+  // `halfChance` is half the probability, 2 t - t^2, that two random times in a period are less than t apart.
   const halfChance = (time: number): number => time * (1 - time / 2);
   const blocked = lengths.map((length) => halfChance(Math.min(1, length + tail)));
   const count = weights.reduce((sum, weight) => sum + weight, 0);

@@ -30,7 +30,7 @@ export function studentQuantile(probability: number, degreesOfFreedom: number): 
     throw new RangeError(`degrees of freedom must be a whole number >= 1, got ${degreesOfFreedom}`);
   }
   if (probability === 0.5) return 0;
-  // With df degrees of freedom, df / (df + t^2) has a beta distribution.
+  // Derive t from a beta quantile: with df degrees of freedom, df / (df + t^2) has a beta distribution.
   const odds = betaLogOdds(2 * Math.min(probability, 1 - probability), degreesOfFreedom / 2, 0.5);
   return Math.sign(probability - 0.5) * Math.sqrt(degreesOfFreedom) * exp(-odds / 2);
 }

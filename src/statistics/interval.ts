@@ -28,6 +28,7 @@ export interface Interval {
 }
 
 /**
+ * A caveat about an interval:
  * - `approximate`: the estimate is synthesized from episodes, and widened to cover the unforced years.
  * - `censored`: the value is a lower bound, because the horizon cut it off.
  * - `lasting effect`: the interval is widened for a failure whose effect the run has hardly sampled.

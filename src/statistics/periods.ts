@@ -130,7 +130,8 @@ export class Periods {
   upTo(level: number, confidence: number): Interval {
     const smooth = this.#smoothUpTo(level, confidence);
     if (!this.#hasStepAt(level)) return smooth;
-    // The grid cannot tell on which side of `level` the step lies, so the interval covers both.
+    // The distribution has a step near `level`, and the grid cannot tell on which side. The interval
+    // therefore covers the values on both sides.
     const [below, above] = [1 - STEP_REACH, 1 + STEP_REACH].map((factor) =>
       this.#smoothUpTo(factor * level, confidence),
     );

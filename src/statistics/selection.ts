@@ -64,7 +64,7 @@ const unseenObservations = 3;
 
 /**
  * The number of non-zero observations needed before a candidate configuration can be accepted or ruled out.
- * The requirement is waived once it has `patience` observations in total.
+ * The requirement is waived once it has `observationsToWaiveNonZeroMin` observations in total.
  */
 const nonZeroMin = 10;
 /**
@@ -75,7 +75,8 @@ export const observationsToWaiveNonZeroMin = 1000;
 
 /**
  * Returns whether there is enough data to judge a design (one candidate configuration). This is the case if
- * enough of its first `count` observations are non-zero, or if `count` has reached the limit `patience`.
+ * enough of its first `count` observations are non-zero, or if `count` has reached
+ * `observationsToWaiveNonZeroMin`.
  */
 export function hasEnoughObservationsToJudge(values: readonly number[], count: number): boolean {
   let nonZero = 0;

@@ -43,7 +43,8 @@ export class ArrowFileWriter {
    * objects.
    */
   write(batch: RecordBatch): void {
-    // On a different schema apache-arrow would close the file and drop this batch and all that follow.
+    // Reject a batch with a different schema, because apache-arrow would close the file and drop this batch
+    // and all that follow.
     if (!sameFields(batch.schema, this.#schema)) {
       this.abort();
       throw new Error(`${this.path}: the schema of a record batch differs from that of the file`);

@@ -127,7 +127,8 @@ function lineBreaksIn(text: string, start: number, end: number): number {
  */
 function offsetOfRow(text: string, start: number, separator: string, index: number): number | undefined {
   if (lineBreaksIn(text, start, text.length) < index) return undefined;
-  // Matching a line that begins with text and has only simple quotes is much faster than parsing its cells.
+  // `simpleRow` matches a line that begins with text and has only simple quotes. Skipping such lines is much
+  // faster than parsing their cells.
   const simpleRow = /\w[^"\r\n]*(?:\r\n?|\n)|"\w[^"\r\n]*"(?:[,;\t|]"[^"\r\n]*"){0,500}(?:\r\n?|\n)/y;
   let count = 0;
   for (let at = start; at < text.length; ) {

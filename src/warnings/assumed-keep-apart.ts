@@ -23,8 +23,8 @@ export function restartBlockingRuleWarnings({ scenario, values }: Resolved, mode
     return values.some(({ path, origin }) => path === key && origin === "assumption");
   });
   const paths = pathsOfGroups(scenario, model);
-  // A hard spread rule can block restarts too. A failed domain always has the fewest instances, so the rule
-  // soon rejects every other domain.
+  // Also check hard spread rules, which can block restarts too. A failed domain always has the fewest
+  // instances, so the rule soon rejects every other domain.
   const spreads = model.rules.flatMap(({ kind, must, instances }) => {
     if (kind !== "spread" || !must || instances.length < 2) return [];
     const { group } = model.instances[instances[0]];

@@ -18,7 +18,8 @@ export function guessedQuorumKindWarnings(
   // and `primary`.
   if (legacy !== undefined) return [];
   const written = new Set(values.flatMap(({ path, origin }) => (origin === "set by you" ? [path] : [])));
-  // A management plane that detects host failures, or that manages pods, is Kubernetes and runs on etcd.
+  // Collect the management planes that are Kubernetes, and so really run on etcd: those that detect host
+  // failures or manage pods.
   const apiServers = model.clusters.flatMap(({ nodes, recovery, management }) => {
     const service = model.services[management];
     const isKubernetes = nodes !== undefined || recovery.detection === "management";
@@ -28,8 +29,8 @@ export function guessedQuorumKindWarnings(
     Object.entries(quorum).flatMap(([name, { members, hangsWithHost, isStacked }]): ScenarioFinding[] => {
       const memberNames = members.flatMap(({ names }) => names);
       const names = [name, service, ...memberNames];
-      // `hangsWithHost` identifies the candidates, because it is set only for quorums that are of no known
-      // kind and that no platform declares.
+      // Skip a quorum without `hangsWithHost`. That flag is set only for quorums of no known kind that no
+      // platform declares, which are the ones whose timings are guessed.
       if (!hangsWithHost || isStacked || written.has(pathText(["services", service, "election-timeout"])))
         return [];
       const suggestsEtcd = apiServers.includes(service) || names.some((each) => ETCD_NAME.test(each));

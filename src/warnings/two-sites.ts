@@ -13,7 +13,7 @@ import { declaredStores } from "./stretched-storage.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 export function twoSiteWarnings({ scenario, legacy }: Resolved, model: Model): ScenarioFinding[] {
-  // The format of release 0.1.0 has none of the keys that these warnings suggest.
+  // Skip scenarios in the format of release 0.1.0, which has none of the keys that these warnings suggest.
   if (legacy !== undefined) return [];
   return [
     ...unmirroredArrays(scenario, model),

@@ -69,8 +69,8 @@ export function uncertainCallWarnings(
       const reached = [...reach([root], (each) => requiredBy(services[each]))];
       const calls = reached.flatMap((each) => uncertain[each]);
       const database = onlyDatabaseAmong(model, reached, imported);
-      // Making a call optional saves no downtime if the callee is still required through calls that are
-      // certain.
+      // `certain` holds the services that the root requires through certain calls alone. Making a call to one
+      // of them optional saves no downtime.
       const certain = reach([root], (each) =>
         requiredBy(services[each]).filter((other) => !uncertain[each].some(({ callee }) => callee === other)),
       );

@@ -9,7 +9,8 @@ import type { ScenarioFinding } from "./warning.ts";
 /** Finds the failure domains that contain nothing and that nothing depends on. */
 export function unusedDomainWarnings({ scenario, raw }: Resolved, model: Model): ScenarioFinding[] {
   const needed = neededDomains(model);
-  // A domain that only the title, a script, a planned change or a link mentions still counts as unused.
+  // Ignore mentions in the title, the script, planned changes and gaps, because they do not make anything
+  // depend on a domain.
   const { title: _title, script: _script, changes: _changes, gaps: _gaps, ...rest } = raw;
   const words = new Set(wordsIn(rest));
   return Object.entries(scenario.domains ?? {}).flatMap(([name, { kind }]): ScenarioFinding[] => {

@@ -40,7 +40,8 @@ export function mistypedVariantPathWarnings(resolved: Resolved): ScenarioFinding
  */
 function sharesNewEntry(base: unknown, path: KeyPath, other: KeyPath): boolean {
   const depth = path.findIndex((_, i) => valueAt(base, path.slice(0, i + 1)) === undefined);
-  // A path alternates between sections, such as `domains`, at even positions and names at odd positions.
+  // Find the position of the new entry's name. A path alternates between sections, such as `domains`, at even
+  // positions and names at odd positions.
   const name = depth % 2 === 1 ? depth : depth + 1;
   return path.slice(0, name + 1).every((key, i) => key === other[i]);
 }

@@ -111,7 +111,7 @@ export class PartReader {
   #partFor(mention: Mention, column: number, id: string, group: string): LogPart {
     const { name, fullName = "" } = mention;
     // Identify a JSON object by its ID alone, because the ID survives a rename. An ID from a separate column
-    // may not be unique, so it is combined with the name and group.
+    // may not be unique, so the key then combines it with the name and group.
     const key = mention.id ? `\0${column}\0${id}` : `${name}\0${id}\0${group.toLowerCase()}`;
     let part = this.#parts.get(key);
     if (part === undefined) {
@@ -202,7 +202,8 @@ function isHostLike(name: string): boolean {
 /** Returns the columns with the ID and the group of the names in `column`, or -1 where there is none. */
 function qualifiersOf(plain: readonly string[], column: number): { id: number; group: number } {
   const stem = plain[column].replace(/(name|s)$/, "");
-  // Next to a host, a column called "Group" usually holds the team that handled the ticket.
+  // Accept a column called "Group" only beside a component. Beside a host, it usually holds the team that
+  // handled the ticket.
   const groups = /^(component|part|)$/.test(stem) ? ["componentgroup", "group", "groupname", "groupid"] : [];
   const places = /service/.test(stem) ? [] : ["cluster", "clustername", "datacenter", "site"];
   const group = [...groups, ...places].map((name) => plain.indexOf(name)).find((index) => index >= 0);

@@ -85,7 +85,7 @@ export function seriesInResponse(
     );
   const notes = [
     itemsOf(warnings).length > 0 && `The response may be incomplete, because Prometheus warned${warned}.`,
-    // VictoriaMetrics sets this field if some of its storage nodes did not answer.
+    // VictoriaMetrics sets `isPartial` if some of its storage nodes did not answer.
     isPartial === true && "The server marked the response as partial, so outages may be missing.",
     itemsOf(infos).length > 0 && `Prometheus commented on the query${messagesText(itemsOf(infos), namedBy)}.`,
     withHistograms > 0 && `Ignored the histogram samples of ${countOfSeries(withHistograms)}.`,

@@ -80,7 +80,8 @@ export function relevantSeries(
 /** The kinds of series in order of preference. Only the first kind that a response contains is used. */
 const METRIC_KINDS: readonly ((series: ResponseSeries) => boolean)[] = [
   (series) => isCondition(series) && !isAlert(series),
-  // The result of an expression such as `max by (node) (up)` has no metric name.
+  // The empty name is accepted, because the result of an expression such as `max by (node) (up)` has no
+  // metric name.
   (series) => ["up", "probe_success", ""].includes(metricOf(series)) && !isAlert(series),
   (series) => isAlert(series) && metricOf(series) !== "ALERTS_FOR_STATE",
 ];
@@ -142,7 +143,8 @@ function hostsByAddress(all: readonly PartSeries[]): (series: ResponseSeries) =>
   hostsAt.delete("");
   return (series) => {
     const names = [...HOST_LABELS, "instance"].map((label) => withoutAddress(labelOf(series, label)));
-    // The `instance` of an alert or a node condition may be an exporter that reports on other hosts.
+    // Do not match an alert or a node condition by address, because its `instance` may be an exporter that
+    // reports on other hosts.
     const neighbors = isAlert(series) || isCondition(series) ? [] : (hostsAt.get(addressOf(series)) ?? []);
     return [...names.map(findHost), neighbors].find(({ length }) => length === 1)?.[0] ?? "";
   };

@@ -92,8 +92,8 @@ function sparseStep(
   if (grid === 0 || grid > longest) return undefined;
   if (grid === usual) return grid;
   const isQueryGrid = grid >= SECOND_MS && (last - first) / grid <= STEPS_MAX;
-  // Raw samples and merged responses share no common step, but each series is still sampled at a regular
-  // interval.
+  // Fall back on the usual interval between samples. Raw samples and merged responses share no common step,
+  // but each series is still sampled regularly.
   const hasRhythm =
     usual !== undefined &&
     usual <= longest &&

@@ -70,7 +70,7 @@ function listIn(
   isRecord: (fields: JsonFields) => boolean,
   depth: number,
 ): RecordList | undefined {
-  // A single ticket can contain a list, such as its alerts, which must not be taken for the list of records.
+  // An object that is itself a ticket is not a response, even if it contains a list, such as its alerts.
   if (isRecord(envelope) && !Array.isArray(envelope.incidents)) return undefined;
   const lists = Object.keys(envelope).filter((key) => Array.isArray(envelope[key]));
   const objectsIn = (key: string) => (envelope[key] as unknown[]).filter((item) => item === fieldsOf(item));

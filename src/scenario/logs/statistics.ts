@@ -52,7 +52,9 @@ export interface OutageSpan<Cause> {
   readonly start: number;
   readonly end: number;
   readonly cause: Cause;
-  /** True if the outage counts, but its duration is unknown. */
+  /**
+   * True if the log does not say when the outage ended. The outage is counted, but its duration is not used.
+   */
   readonly isEndGuessed?: boolean;
 }
 

@@ -47,8 +47,8 @@ const SKIPPED = {
 /** Converts `rows` to an outage log. Throws a LogError if columns are missing or values are invalid. */
 export function readTickets(rows: LogRows, options: LogTableOptions, problems: LogProblems): Log {
   const table = new LogTable(rowsWhere(rows, options.where, problems));
-  // A file without rows can be recognized as a log only by its header. If `--where` removed all rows, the
-  // unfiltered rows still show the layout.
+  // Accept a file without rows if its header is that of a log. If `--where` removed all rows, the layout is
+  // detected from the unfiltered rows.
   if (rows.length === 0 && headerTests(options)[1](rows.names))
     return emptyLog(table.omissions(), options, problems);
   const layout = layoutOf(table.length === 0 ? new LogTable(rows) : table, options, problems);

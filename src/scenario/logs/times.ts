@@ -86,7 +86,8 @@ function dateAndTime(text: string, order: DateOrder): LogTime | undefined {
     return day && { ...day, kind: "day" };
   }
   const [matched, hours, minutes, seconds = "00", half] = clock;
-  // The Unix `date` command and Java write the year last: Mar 1 14:15:00 CET 2026.
+  // Split what follows the clock time into a zone and a year. The Unix `date` command and Java write the year
+  // last: Mar 1 14:15:00 CET 2026.
   const [, zoneName, year = ""] = /^(.*?)( \d{4})?$/.exec(
     text.slice(clock.index + matched.length),
   ) as string[];

@@ -165,7 +165,8 @@ function measured(
 ): DefaultTree {
   const noticed = by?.value === "operator" ? "0s" : takes;
   const recovery = { deadAfter: noticed, primaryLostAfter: noticed, fencing: "0s", preparation: "0s" };
-  // A measured time includes the time that a self-remediating host spends asking its peers.
+  // Remove the delay in which a self-remediating host asks its peers, because the measured time already
+  // includes it.
   const peers = fencingPerPeerBatch === undefined ? {} : { fencingPerPeerBatch: "0s" };
   const acting = noticed === takes ? {} : { operator: takes };
   return withSource(
@@ -189,7 +190,7 @@ const KUBERNETES_RATE = /^(0|[\d.]+[KMG]i?)$/;
 
 const bandwidth = quantity("bandwidth", { usualUnit: "MiB/s" });
 
-/** Bytes per second, which Kubernetes writes as a quantity such as `64Mi`. */
+/** The schema type of a rate in bytes per second. It also accepts a Kubernetes quantity such as `64Mi`. */
 const rate: Type<number> = {
   ...bandwidth,
   schema: { anyOf: [bandwidth.schema, { type: "string", pattern: KUBERNETES_RATE.source }, { const: 0 }] },
@@ -214,7 +215,7 @@ function typeOf({ type, words, usualUnit, otherwise: { value: example } }: Optio
  */
 function policiesOf(options: Options, values: RawMap, written: RawMap, tuned: RawMap): DefaultTree {
   return Object.entries(options).reduce((merged: DefaultTree, [name, { otherwise, sets }]) => {
-    // An invalid value has already been reported.
+    // Skip an option whose value was invalid. Its error has already been reported.
     if (values[name] === undefined) return merged;
     const isWritten = written[name] !== undefined;
     const from = isWritten ? { source: `${name}, set by you` } : otherwise;

@@ -276,7 +276,8 @@ export const cluster: Type<ClusterSpec> = {
     }
     const on = node.at("platform").read<Platform | undefined>({ read: platformIn });
     if (on === undefined) {
-      // Despite the invalid platform, check the keys that are common to all platforms.
+      // The platform is invalid. Read the cluster as `plain`, so that errors in the keys that all platforms
+      // share are still reported.
       const { recovery, rebalancing, storage, ...others } = single;
       return cluster.read(node.withValue({ ...others, platform: "plain" }));
     }

@@ -58,7 +58,10 @@ export type ExportedTotals = Readonly<Partial<Record<ExportedKind, ExportedTotal
 const SIZES = ["memory", "disk", "onArrays"];
 const FIELDS = ["count", "cpu", ...SIZES, "unknownDisks", "name", "factor", "groups", "keep"];
 
-/** The totals by cluster. No simulation uses them, so `explain` does not list them. */
+/**
+ * The schema type of the key `exported`, which maps each cluster to its totals. No simulation uses them, so
+ * `explain` does not list them.
+ */
 export const exportedByCluster: Type<Readonly<Record<string, ExportedTotals>>> = {
   words: "a map from each cluster to its totals",
   schema: { type: "object", additionalProperties: { type: "object" } },

@@ -133,7 +133,7 @@ export function jsonSchema(): Record<string, unknown> {
       "Infrastructure, failure modes and services for quorate to simulate. Quantities need a unit.",
     ...schema,
     properties: { ...properties, clusters },
-    // With `include`, the required keys may be in the included file.
+    // Require the mandatory keys only in a file without `include`, because an included file may supply them.
     if: { required: ["include"] },
     else: { required, properties: { clusters: { additionalProperties: { required: CLUSTER_NEEDS } } } },
     $defs: { time: TIME_SCHEMA, unknown: UNKNOWN_SCHEMA },

@@ -61,8 +61,8 @@ export interface ServiceSpec extends Omit<ValueOf<typeof keys>, "quorum"> {
 export const service: Type<ServiceSpec> = {
   ...keys,
   read: (node) => {
-    // Check against the whole `service` type, because `keys` alone would also suggest keys that are valid
-    // only with a quorum.
+    // Suggest a map for a single value from the whole `service` type. `keys` alone would also suggest keys
+    // that are valid only with a quorum.
     rejectSingleValue(node, service);
     const values = keys.read(withDataDefaults(node));
     if (node.at("quorum").isAbsent)

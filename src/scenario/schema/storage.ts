@@ -251,7 +251,8 @@ function votingOf(node: ConfigNode, store: PlatformDatastore, values: StoreValue
   const { preferred, monitors, adaptiveQuorum, apart, minSize } = values;
   const witness = typeof values.witness === "object" ? values.witness : undefined;
   const isStretched = witness !== undefined && apart !== "host";
-  // A two-node vSAN cluster is a stretched cluster with one host on each side.
+  // A datastore is stretched if it has a witness and keeps its copies apart by more than the host. Its votes
+  // also move on two hosts with a witness, where vSAN treats each host as a site.
   const movesVotes = isStretched || (witness !== undefined && store.stretch?.ownerHasMajority === true);
   for (const key of ["preferred", "adaptiveQuorum"] as const)
     if (values[key] !== undefined && !(key === "preferred" ? isStretched : movesVotes))

@@ -27,7 +27,8 @@ export function removeVmwareAppliances(draft: TranslationDraft, moved: readonly 
     entriesIn(cluster, "hosts").flatMap(([, { instances }]) => instances),
   );
   for (const [name, cluster] of moved.filter(([, { platform }]) => choiceName(platform) === "vsphere")) {
-    // The built-in vCenter is not written in the scenario, but a script can name it.
+    // Record the built-in vCenter as removed too. It is not written in the scenario, but a script can name
+    // it.
     for (const builtIn of ["vcenter", "vcenter-1"]) draft.rename(name, builtIn, null);
     for (const [key, group] of entriesIn(cluster, "instances")) {
       const listKey = Object.hasOwn(listed, key) ? key : `${name}/${key}`;

@@ -29,7 +29,7 @@ export function replaceControlPlanes(draft: TranslationDraft, moved: readonly [s
       draft.renamed.set(name, PLANE);
     }
   }
-  // A scenario can also describe the old controllers as a cluster of their own.
+  // Also remove old controllers that the scenario describes as a cluster of their own.
   for (const [name, { platform, instances }] of entriesIn(scenario, "clusters")) {
     if (platform !== "plain" || instances !== undefined || !CONTROLLER_GROUP_NAME.test(name)) continue;
     delete asMap(scenario.clusters)[name];
@@ -121,7 +121,8 @@ function locationLike(groups: readonly [string, RawMap][], scenario: RawMap, wit
     places.length > 0 ? places : [1, asMap(domains[even]).count].flatMap((n) => (n ? `${even}-${n}` : []));
   if (witness !== undefined && ends.length > 1)
     return { in: { [ends[0]]: 1, [ends[ends.length - 1]]: 1, [witness]: 1 } };
-  // The first and the last location are the likeliest to be in different rooms.
+  // Choose the first, the middle and the last location, because those are the likeliest to be in different
+  // rooms.
   const chosen =
     places.length === 0 ? [] : [0, (places.length - 1) >> 1, places.length - 1].map((i) => places[i]);
   const counts = chosen.map((place) => [place, chosen.filter((each) => each === place).length]);

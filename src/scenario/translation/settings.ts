@@ -91,7 +91,8 @@ function translateGroup(draft: TranslationDraft, group: RawMap, source?: Platfor
   for (const key of ["reserved", "pool", "in"]) delete group[key];
   if (affinity.length > 0) group.in = affinity;
   if (group.storage !== undefined) group.storage = storageFor(draft, group.storage);
-  // Other platforms start a VM again after a drain, as after a failure.
+  // Drop `RerunOnFailure` where the target does not need it. Such a platform starts a VM again after a drain
+  // anyway, as it does after a failure.
   if (group.runStrategy === "RerunOnFailure" && !draft.target.manualGroupRecovery) delete group.runStrategy;
   if (group.recovery !== undefined) group.recovery = withoutHa(group.recovery, source, draft.target);
 }

@@ -42,7 +42,8 @@ export function substituteRanges(written: RawMap, source: Source, levelOf: Level
         throw new InvalidValueError(
           "this setting cannot be uncertain; specify one value, or try several with quorate sweep",
         );
-      // A range that a YAML alias repeats has one position in the file, and so counts as one parameter.
+      // Identify the parameter by its position in the file, so that a range that a YAML alias repeats counts
+      // as one parameter.
       const { file, line, column } = locate(source, { path: place, message: "" });
       const spot = `${file}:${line}:${column} ${text}`;
       const input = inputs.get(spot) ?? pathText(name);

@@ -47,7 +47,8 @@ export function discrepancy(data: Lifetimes, family: Family, point: Point): Disc
   let failed = 0;
   let censoredCount = 0;
   while (failed < ended.length || censoredCount < censored.length) {
-    // An observation that is censored at the time of a failure still counts as at risk at that time.
+    // Process a failure before a censoring at the same time, because the censored observation was still at
+    // risk then.
     const isFailure = censoredCount === censored.length || ended[failed] <= censored[censoredCount];
     const next = 1 / survivalOf(isFailure ? fittedEnded[failed] : fittedCensored[censoredCount]);
     total += uncensored * segmentIntegral(survival, s - variance * uncensored, s, next);

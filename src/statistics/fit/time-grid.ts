@@ -75,7 +75,8 @@ function boundaries(data: Lifetimes, hazardAt: CumulativeHazard): Float64Array {
     { length: INTERVALS },
     (_, i) => (observed * (1 - cosineOfTurns((i + 1) / (2 * INTERVALS)))) / 2,
   );
-  // If the longest observation is a failure, the longest lifetimes of a bootstrap sample are never censored.
+  // If the longest observation is a failure, continue the grid beyond it, because the longest lifetimes of a
+  // bootstrap sample are then never censored.
   if (censored.at(-1) !== longest) {
     const steps = Math.ceil((1 - observed) / TAIL_STEP);
     for (let i = 0.5; i < steps; i++) shares.push(observed + ((1 - observed) * i) / steps);

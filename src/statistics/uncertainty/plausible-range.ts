@@ -151,7 +151,8 @@ export function downtimeRange(
   confidence: number,
 ): { readonly low: number; readonly high: number } {
   const ratios = downtimeRatios(response, errorsOf);
-  // Averaging the two samples around a quantile makes it exact to second order for a single assumption.
+  // Each bound is the mean of the two samples around its quantile, which is exact to second order for a
+  // single assumption.
   const tail = Math.max(1, Math.round(((1 - confidence) / 2) * SAMPLES));
   const around = (rank: number): number => (ratios[rank - 1] + ratios[rank]) / 2;
   return { low: Math.min(1, around(tail)), high: Math.max(1, around(SAMPLES - tail)) };

@@ -66,7 +66,8 @@ export class SloWindows {
     this.count = Math.floor(observed / length + ROUNDING);
     this.yearLength = isRolling ? year : Math.floor(year / length + ROUNDING) * length;
     this.years = Math.floor(observed / this.yearLength + ROUNDING);
-    // An observation that is as long as the window contains only one window, which cannot roll.
+    // Treat a rolling window as a calendar window if the observation is no longer than the window, because it
+    // then has no room to roll.
     this.#isRolling = isRolling && observed > length * (1 + ROUNDING);
     this.#observed = observed;
   }
@@ -163,7 +164,8 @@ export class SloWindows {
       time = until;
       if (enters <= leaves) entered++;
       else left++;
-      // Rounding errors must not accumulate while the window is empty.
+      // Reset the downtime to exactly 0 whenever the window holds no span, so that rounding errors do not
+      // accumulate.
       if (entered === left && (left & 1) === 0) downtime = 0;
     }
   }

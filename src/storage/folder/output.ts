@@ -137,7 +137,8 @@ function checkReplaceable(folder: string, variants: readonly string[]): void {
   const entries = readdirSync(folder);
   const subfolders = [UNFINISHED, ...variants].filter((name) => entries.includes(name));
   for (const name of subfolders) checkSubfolder(folder, name);
-  // A scenario.yaml does not count as a leftover of an unfinished run, because it may be the user's own file.
+  // Leftovers are the files that an unfinished run may have written. A scenario.yaml is not one, because it
+  // may be the user's own file.
   const isLeftover = (entry: string) =>
     [...TABLE_FILES, SOURCE_FILE, ...subfolders].includes(finalName(entry));
   if (

@@ -74,8 +74,8 @@ export const DISPLACED_BY = {
 } as const satisfies Column;
 
 /**
- * The column that links each outage to the service's previous outage in the same episode. It was added in
- * format 14.
+ * The column that links each outage to the previous outage of the same service in its importance-sampling
+ * branch, or in the branches from which that one descends. It was added in format 14.
  */
 export const PREVIOUS_OUTAGE = {
   name: "previous_outage",

@@ -87,7 +87,8 @@ export function fullTopologyWarnings(
     for (const { topology } of required) counts[topology] ??= mostDomains(model, topologies[topology], nodes);
     return Math.min(Infinity, ...required.map(({ topology }) => counts[topology]));
   };
-  // A workload with more replicas than domains is reported for its pending pods instead.
+  // Select the workloads with exactly as many replicas as domains. One with more replicas is reported for its
+  // pending pods instead.
   const full = workloads.filter((each) => each.replicas.length === domainsFor(each));
   const updated = new Set([
     ...model.changes.flatMap(({ stages }) =>
@@ -167,7 +168,8 @@ export function unreleasedPodWarnings(model: Model, { cluster, workloads }: PodC
     const vms = groups[instances[nestedIn].group];
     return !startsElsewhere(vms, clusters[vms.cluster]);
   };
-  // A pod with a local volume can run on no other node, so releasing it would not help.
+  // Skip workloads with a local volume. Their pods can run on no other node, so releasing them would not
+  // help.
   const waiting = workloads.filter(
     ({ group, nodes, workload: { kind, isReleased, attachesVolume, boundTo } }) =>
       needed.has(group) &&

@@ -59,7 +59,7 @@ export class VmMoves {
     const hosts = this.hostsOf(group);
     const places = new Set(hosts.map(placeOf)).size;
     if (places < 2) return undefined;
-    // Anti-affinity with one VM in each of the domains leaves no other domain to move to.
+    // The VMs cannot move if an anti-affinity rule already puts one of them in every domain.
     const isFull = this.#rules[group].some(
       ({ kind, instances, placeOfHost }) =>
         kind === "separate" &&

@@ -172,7 +172,8 @@ function spreadDomains(model: Model, needed: NeededParts, site: Site): number[] 
     );
     const counts = new Map(covered.map(([domain, { length }]) => [domain, length]));
     for (const hosts of places) {
-      // Several domains can hold exactly these hosts, such as a rack and its only switch.
+      // Choose one domain that holds exactly these hosts. Several may do so, such as a rack and its only
+      // switch.
       const [domain] = site.domainsOf[hosts[0]]
         .filter((each) => counts.get(each) === hosts.length)
         .filter((each) => hosts.every((host) => site.domainsOf[host].includes(each)))
@@ -260,7 +261,7 @@ function scriptedLoss(model: Model, event: ScriptedEvent, index: number): Script
   }
   const processes = event.processes.map((process) => model.processes[process]);
   const impaired = (impairment?.paths ?? []).flatMap(({ process }) => model.processes[process ?? -1] ?? []);
-  // A slowdown removes no host, so additional hosts would not help against it.
+  // Skip an event that only slows hosts down, because additional hosts would not help against it.
   if ([...processes, ...impaired].some(({ effect }) => effect === "slow")) return undefined;
   const parts = [
     ...processes.map(({ owner, subject }) => ({ kind: owner, index: subject })),

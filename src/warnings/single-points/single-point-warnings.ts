@@ -150,7 +150,7 @@ function podFigures(
     .join(" and ");
   return {
     ...(!of.isQuorum && { member_kind: "pod", workload }),
-    // No rule on pods protects them from the loss of an array.
+    // Give no advice for a storage array, because no rule on pods protects them from its loss.
     ...(points.isArray(point) ? { advice: undefined, fix: undefined } : rules.adviceFor(of, point)),
     ...(areVms && !sharesNode && points.isPlace(point) && { nodes: "different" as const }),
   };

@@ -88,7 +88,7 @@ export class SinglePoints {
         const host = placement[index];
         const { store, hangsWithHost, workload } = groups[instances[index].group];
         const datastore = stores[store];
-        // Even a pod without a volume hangs when the VM of its node loses its disk.
+        // A pod in a VM depends on that VM's disk, even if the pod has no volume of its own.
         const isInVm = workload !== undefined && hosts[host]?.nestedIn !== undefined;
         const hostPoints =
           host < 0

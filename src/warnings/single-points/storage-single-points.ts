@@ -10,8 +10,8 @@ import type { WarningFinding } from "../catalog.ts";
 import type { FailurePoint, SinglePoints } from "./single-points.ts";
 
 export function storageSinglePoints(model: Model, points: SinglePoints): WarningFinding[] {
-  // All instances are treated as unplaced, so that a nested host has only the dependencies that apply
-  // wherever its VM runs.
+  // Treat all instances as unplaced, so that a nested host has only the dependencies that apply wherever its
+  // VM runs.
   const unplaced = new Int32Array(model.instances.length).fill(NONE);
   const sharedBy = (parts: readonly Part[]): readonly FailurePoint[] =>
     parts
