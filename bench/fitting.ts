@@ -1,6 +1,6 @@
 /** Workloads that measure `quorate fit` on generated tickets, from the text of the log to the snippet. */
 import seedrandom from "seedrandom";
-import { analyze } from "../src/analysis/fit/analysis.ts";
+import { fitAndRecommend } from "../src/analysis/fit/analysis.ts";
 import { fragmentLines } from "../src/analysis/fit/fragment.ts";
 import { readOutages } from "../src/analysis/fit/outages.ts";
 import { readLog } from "../src/scenario/logs/read.ts";
@@ -30,7 +30,9 @@ export function fitting(tickets: number): () => number {
   const options = { confidence: 0.95, seed: "1", simulations: undefined };
   return () => {
     fragmentLines(
-      readOutages(readLog(text, { namedBy: "command" }), {}).observed.map((times) => analyze(times, options)),
+      readOutages(readLog(text, { namedBy: "command" }), {}).observed.map((times) =>
+        fitAndRecommend(times, options),
+      ),
     );
     return tickets;
   };

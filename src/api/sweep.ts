@@ -1,7 +1,7 @@
 /** The `sweep` function of the public API. */
 import { requestedSweep } from "../analysis/sweep/request.ts";
 import { runSweep } from "../analysis/sweep/run-sweep.ts";
-import { planOf } from "../analysis/sweep/sampling-choice.ts";
+import { sweepPlanFromOptions } from "../analysis/sweep/sampling-choice.ts";
 import type { Sensitivity } from "../analysis/sweep/sensitivity.ts";
 import { studyRows } from "../analysis/sweep/study-rows.ts";
 import { sweepRows } from "../analysis/sweep/tables.ts";
@@ -87,7 +87,7 @@ export async function sweep(
   const select = options.select ? { indifference } : undefined;
   const { method, replications } = withLegacySweepDefaults(options, models);
   const planned = withRangeErrors(() => {
-    const plan = planOf(options, designs !== undefined);
+    const plan = sweepPlanFromOptions(options, designs !== undefined);
     const request = {
       set: Object.entries(set).map(settingText),
       table: designs && tableText(designs),

@@ -5,7 +5,7 @@ import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import { defaultWorkers } from "../runner/pool/default-workers.ts";
 import { UTC } from "../scenario/logs/zones.ts";
-import { fromLogFile } from "./input/log.ts";
+import { parseLogFile } from "./input/log.ts";
 import { readScenarios } from "./input/scenarios.ts";
 import {
   addCoverageOptions,
@@ -78,7 +78,7 @@ async function run(file: string, logFile: string, options: BacktestArguments): P
   const { cause, of, name: names = {}, shortest, planned, seed, zone = UTC, variant } = options;
   const period = periodOf(options);
   const [{ model, scenario }] = await readScenarios([file], {}, { variant });
-  const log = await fromLogFile(logFile, (text) =>
+  const log = await parseLogFile(logFile, (text) =>
     readLog(text, { ...logOptionsOf(options), cause, withServices: true }),
   );
   const work = { histories: options.replications, workers: options.workers ?? defaultWorkers(), seed };

@@ -7,7 +7,7 @@ import { appearanceOf } from "../report/terminal/appearance.ts";
 import { defaultWorkers } from "../runner/pool/default-workers.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
-import { fromLogFile } from "./input/log.ts";
+import { parseLogFile } from "./input/log.ts";
 import {
   addCoverageOptions,
   addLogOptions,
@@ -86,7 +86,7 @@ async function run(file: string, logFile: string, options: CalibrateArguments): 
   if (inputs.includes(resolve(out))) throw new UsageError(`--out ${out} is an input; choose another file`);
   if (existsSync(out) && !force)
     throw new UsageError(`${out}: the file already exists; use --force to overwrite it`);
-  const log = await fromLogFile(logFile, (text) =>
+  const log = await parseLogFile(logFile, (text) =>
     readLog(text, { ...logOptionsOf(options), withServices: true, withoutCauses: true }),
   );
   const result = await withProgress(options.quiet, (onProgress) =>

@@ -190,7 +190,7 @@ async function formatOutcome(
   const { hasResults } = await import("../analysis/compare/compare.ts");
   const { interruptedRunDocument } = await import("../report/views/interrupted-run.ts");
   if (!hasResults(outcome)) return render(interruptedRunDocument("Comparison", folder), options);
-  const { severalOutput } = await import("../report/views/compare/output.ts");
+  const { severalRunsOutput } = await import("../report/views/compare/output.ts");
   const { headline } = await import("../report/views/compare/headline.ts");
   const { runs, differences, notRun, replaced } = outcome;
   const finished = runs.map((result) => ({
@@ -199,5 +199,5 @@ async function formatOutcome(
     folder: join(folder, variantFolder(result.run.scenario.name)),
   }));
   const several = { title: headline(outcome), finished, differences, notRun, folder };
-  return render(severalOutput(several, options.report ? [] : [`Results: ${folder}`], options), options);
+  return render(severalRunsOutput(several, options.report ? [] : [`Results: ${folder}`], options), options);
 }

@@ -8,10 +8,10 @@ export function register(program: Command): void {
     .argument("<file>", "scenario file in the format of version 0.1.0")
     .action(async (file: string) => {
       const { convert } = await import("../compat/scenario/convert.ts");
-      const { languageFor } = await import("./input/language.ts");
+      const { converterFunctionsFor } = await import("./input/language.ts");
       const { parseRaw } = await import("../scenario/index.ts");
       const { scenarioText } = await import("../scenario/input-files.ts");
       const text = scenarioText(file);
-      process.stdout.write(convert(text, parseRaw(text, file).data, languageFor(file)));
+      process.stdout.write(convert(text, parseRaw(text, file).data, converterFunctionsFor(file)));
     });
 }

@@ -55,8 +55,8 @@ async function explain(file: string, { json = false, variant, set }: ExplainArgu
   // Resolving the names also compiles the scenario, so compiler errors are reported too.
   const names = resolveNames(resolved);
   const { name } = resolved;
-  const { markedValues } = await import("../scenario/load/fixed-values.ts");
-  const values = markedValues(resolved).map((row) => {
+  const { valuesWithFixedFlags } = await import("../scenario/load/fixed-values.ts");
+  const values = valuesWithFixedFlags(resolved).map((row) => {
     const standsFor = names.get(row.path);
     return standsFor === undefined || standsFor === row.value ? row : { ...row, standsFor };
   });

@@ -25,9 +25,10 @@ async function fieldData(name: string | undefined, { json = false }: { json?: bo
   const { FIELD_DATA } = await import("../catalog/field-data/index.ts");
   const dataSet = name === undefined ? undefined : namedEntry("data set", name, FIELD_DATA);
   if (json) {
-    const { withLevelNames, withLevels } = await legacyJson();
+    const { withLevelNames, withLegacyLevels } = await legacyJson();
     const list = FIELD_DATA.map(({ name, title, kinds }) => ({ name, title, kinds: Object.keys(kinds) }));
-    const fields = dataSet === undefined ? { fieldData: list.map(withLevelNames) } : withLevels(dataSet);
+    const fields =
+      dataSet === undefined ? { fieldData: list.map(withLevelNames) } : withLegacyLevels(dataSet);
     process.stdout.write(jsonText({ version: 1, ...fields }));
     return;
   }

@@ -7,7 +7,7 @@ import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import { formatCount } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
-import { fromLogFile } from "./input/log.ts";
+import { parseLogFile } from "./input/log.ts";
 import { readScenarios } from "./input/scenarios.ts";
 import { addLogOptions, type LogArguments, logOptionsOf, periodOf } from "./options/log.ts";
 import { parsePercentage, parsePopulation, parseSeed, parseSimulations } from "./options/values.ts";
@@ -67,13 +67,13 @@ likelihood and ranked by AIC. Columns that you do not specify are detected by
 name. See docs/guides/calibrate.md.`;
 
 async function fit(file: string, options: FitArguments): Promise<void> {
-  const { analyze } = await import("../analysis/fit/analysis.ts");
+  const { fitAndRecommend } = await import("../analysis/fit/analysis.ts");
   const reading = await readObservations(file, options);
   const { confidence, seed, simulations, fragment } = options;
   warnIfSlow(reading);
   const analyses = reading.observed
     .filter(({ ended, censored }) => ended.length + censored.length > 0)
-    .map((observed) => analyze(observed, { confidence, seed, simulations }));
+    .map((observed) => fitAndRecommend(observed, { confidence, seed, simulations }));
   if (analyses.length === 0)
     throw new UsageError(
       `${file} has no durations to fit in the observation period; check --from and --until`,
@@ -139,7 +139,7 @@ async function readObservations(file: string, options: FitArguments): Promise<Fi
   // Loading the scenario reader takes longer than fitting a small log, so it is skipped unless it is needed.
   const [site] = scenario === undefined ? [] : await readScenarios([scenario], {}, { variant: undefined });
   const fleet = { ...periodOf(options), population, hosts: site?.model.hosts };
-  return fromLogFile(file, (text) => {
+  return parseLogFile(file, (text) => {
     try {
       if (durationOption === undefined)
         return readOutages(readLog(text, { ...logOptionsOf(options), withoutCauses: true }), fleet);

@@ -28,13 +28,14 @@ async function platforms(
   const { ALL_PLATFORMS } = await import("../catalog/platforms/index.ts");
   const platform = name === undefined ? undefined : namedEntry("platform", name, ALL_PLATFORMS);
   if (json) {
-    const { withMethods, withSettings } = await legacyJson();
+    const { withLegacyRecoveryMethods, withSettings } = await legacyJson();
     const list = ALL_PLATFORMS.map(({ name, title, recovery }) => ({
       name,
       title,
       recovery: Object.keys(recovery),
     }));
-    const fields = platform === undefined ? { platforms: list.map(withMethods) } : withSettings(platform);
+    const fields =
+      platform === undefined ? { platforms: list.map(withLegacyRecoveryMethods) } : withSettings(platform);
     process.stdout.write(jsonText({ version: 1, ...fields }));
     return;
   }

@@ -9,7 +9,7 @@ import type { Command } from "commander";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import { safeFileName } from "../storage/file-name.ts";
 import { version } from "../version.ts";
-import type { OpeningOptions } from "./input/opening.ts";
+import type { PlayStartOptions } from "./input/opening.ts";
 import { parseDayTime, parseIndex, parseSeed } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { makeDefaultFolder } from "./running/default-folder.ts";
@@ -38,15 +38,15 @@ outage, or at replication 0 with --at. See docs/guides/investigate.md.`;
 
 const FOLDER = "results";
 
-async function play(paths: string[], options: OpeningOptions & { readonly out?: string }): Promise<void> {
-  const { readOpening } = await import("./input/opening.ts");
+async function play(paths: string[], options: PlayStartOptions & { readonly out?: string }): Promise<void> {
+  const { readPlayStart } = await import("./input/opening.ts");
   const { snapshotOf } = await import("../report/topology/snapshot.ts");
   const { playPage } = await import("../playground/document.tsx");
   const { playView } = await import("../report/views/play.ts");
   const { importGapsLine } = await import("../report/views/import-gaps.ts");
   const { text, warn } = await import("../report/document/document.ts");
   const { renderBlocks } = await import("../report/document/terminal.ts");
-  const inputs = await Promise.all(paths.map((path) => readOpening(path, options)));
+  const inputs = await Promise.all(paths.map((path) => readPlayStart(path, options)));
   const [{ model, opening, gaps }] = inputs;
   const still = snapshotOf(model, opening.history, opening.at);
   const page = playPage(

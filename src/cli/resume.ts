@@ -52,8 +52,8 @@ async function resume(folder: string, flags: ResumableArguments, command: Comman
     ...flags,
     failOn: command.getOptionValueSource("failOn") === "cli" ? flags.failOn : undefined,
   };
-  const { batchIn } = await import("../analysis/batch/request.ts");
-  const batch = batchIn(folder);
+  const { resumableBatchIn } = await import("../analysis/batch/request.ts");
+  const batch = resumableBatchIn(folder);
   if (batch !== undefined) return resumeBatch(folder, batch, given);
   const { requestIn } = await import("../runner/checkpoints/request.ts");
   const { restore } = await import("./resuming/restore.ts");

@@ -2,7 +2,7 @@
 
 import { type Command, Option } from "commander";
 import { hasSweepResult, type SweepOutcome } from "../analysis/sweep/outcome.ts";
-import { planOf, type SamplingChoice } from "../analysis/sweep/sampling-choice.ts";
+import { type SamplingChoice, sweepPlanFromOptions } from "../analysis/sweep/sampling-choice.ts";
 import type { SweptScenario } from "../analysis/sweep/scenarios.ts";
 import { withLegacySweepDefaults } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
@@ -138,7 +138,7 @@ async function sweep(
 ): Promise<void> {
   const { set = [], select, indifference, out, seed, variant = [] } = options;
   checkRunOptions(options);
-  const plan = planOf(options, options.designs !== undefined);
+  const plan = sweepPlanFromOptions(options, options.designs !== undefined);
   const { files } = await scenarioFilesIn(paths);
   const { readSweptScenarios } = await import("./input/swept-scenarios.ts");
   const scenarios = await readSweptScenarios(files, variant, overridesOf(options));

@@ -73,13 +73,12 @@ async function contentsOf(
   only: string | undefined,
   changes: Record<string, unknown>,
 ) {
-  const { collectOrThrow, compile, notesOn, parseVariants, scenarioHash, defaultRates } = await import(
-    "../scenario/index.ts"
-  );
+  const { collectOrThrow, compile, notesOnDefaults, parseVariants, scenarioHash, defaultRates } =
+    await import("../scenario/index.ts");
   const { parseVariant } = await import("../scenario/load/single-variant.ts");
   const { importGapWarnings } = await import("../warnings/import-gaps.ts");
   const { overrideWarning, suspectOverrides } = await import("../warnings/override-paths.ts");
-  const { inVariant, statementOf } = await import("../warnings/warning.ts");
+  const { inVariant, warningGroupKey } = await import("../warnings/warning.ts");
   const { singlePointWarnings } = await import("../warnings/single-points/single-point-warnings.ts");
   const [resolved, ...variants] =
     only === undefined ? parseVariants(text, file, changes) : [parseVariant(text, file, only, changes)];
@@ -93,7 +92,7 @@ async function contentsOf(
   // Ignore numbers when comparing warnings, so that a variant does not repeat a baseline warning with
   // different figures.
   const keyOf = (warning: ScenarioWarning): string =>
-    JSON.stringify([warning.path, warning.parts, statementOf(warning)]);
+    JSON.stringify([warning.path, warning.parts, warningGroupKey(warning)]);
   const seen = new Set(warnings.map(keyOf));
   const variantWarnings = variants.flatMap(({ name }, i) =>
     warningsOn(variants[i], models[i]).flatMap((warning) =>
@@ -119,7 +118,7 @@ async function contentsOf(
       without: losses[i],
     })),
     defaults: defaultRates(resolved),
-    notes: notesOn(resolved, variants),
+    notes: notesOnDefaults(resolved, variants),
     shared_fates: singlePoints.map(({ message }) => message),
     warnings: [...warnings, ...variantWarnings].map(asProblem),
     diagnostics: [

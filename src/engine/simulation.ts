@@ -25,7 +25,7 @@ import { createIsUp } from "./mechanisms/is-up.ts";
 import { PlacementDraws } from "./mechanisms/placement/placement-draws.ts";
 import { checkVolumes } from "./mechanisms/storage/volume-invariants.ts";
 import { type ObservedSnapshot, Observers } from "./observers/observers.ts";
-import { bringUp, startClocks } from "./startup.ts";
+import { startAllComponents, startClocks } from "./startup.ts";
 import { OnDemandChances } from "./state/chances.ts";
 import { checkInvariants } from "./state/invariants.ts";
 import { CurrentSamplePath } from "./state/path.ts";
@@ -204,7 +204,7 @@ export class Simulation {
     queue.incident = NONE;
     this.observers.begin(replication);
     this.timeline?.begin(replication);
-    bringUp(this.context, this.mechanisms, this.recordOnly);
+    startAllComponents(this.context, this.mechanisms, this.recordOnly);
     startClocks(this.mechanisms);
     this.conditions?.begin();
     queue.incident = NONE;

@@ -3,7 +3,7 @@
  * could not be placed are queued for a start.
  */
 
-import { engineCause } from "../model/parts.ts";
+import { builtInCauseIndex } from "../model/parts.ts";
 import { outermostFirst } from "../model/structure/nesting.ts";
 import type { Mechanisms } from "./mechanisms/all.ts";
 import type { Context } from "./mechanisms/context.ts";
@@ -14,7 +14,7 @@ import { LOST } from "./state/phases.ts";
  * Starts all components at the beginning of a simulation. Any that cannot start are reported only through
  * `recordOnly`, which records them as down without triggering the platform's reaction to a failure.
  */
-export function bringUp(context: Context, mechanisms: Mechanisms, recordOnly: Events): void {
+export function startAllComponents(context: Context, mechanisms: Mechanisms, recordOnly: Events): void {
   const { model, parts, events } = context;
   const { hosts, quorums, detection, services } = mechanisms;
   mechanisms.volumes.replicas.drawPlacement();
@@ -71,7 +71,7 @@ function queueUnplaced(
   { restart, kubernetes }: Mechanisms,
   recordOnly: Events,
 ): void {
-  const cause = engineCause(model, "not yet started");
+  const cause = builtInCauseIndex(model, "not yet started");
   model.clusters.forEach(({ instances }, cluster) => {
     const unplaced = instances.filter((instance) => state.phase[instance] === LOST);
     if (unplaced.length > 0) events.incidentOpened(cause, parts.firstCluster + cluster);

@@ -160,12 +160,12 @@ export interface InventoryBudget {
 
 /** A call that tracing or a service mesh has recorded. */
 export interface ObservedCall {
-  readonly caller: ObservedParty;
-  readonly callee: ObservedParty;
+  readonly caller: CallEndpoint;
+  readonly callee: CallEndpoint;
 }
 
 /** The caller or the callee of an observed call. */
-export interface ObservedParty {
+export interface CallEndpoint {
   readonly name: string;
   readonly namespace?: string;
   /** Set once a cluster is found to have a workload or Service of this name. */

@@ -16,13 +16,13 @@ import { noteUnmatchedCalls } from "./formats/observed-calls.ts";
 import type { InventoryCluster } from "./inventory.ts";
 import { joinCeph } from "./join/ceph.ts";
 import { joinFaultDomains } from "./join/fault-domains.ts";
-import { fillGaps } from "./join/gaps.ts";
+import { fillMissingSizes } from "./join/gaps.ts";
 import { completeMemoryUse } from "./join/memory-use.ts";
 import { joinNodes } from "./join/nodes.ts";
 import { joinPlaces, notePartialPlaces } from "./join/places.ts";
 import { rankPriorities } from "./join/priorities.ts";
 import { joinStretchedStorage } from "./join/stretched-storage.ts";
-import { recordWidths } from "./join/widths.ts";
+import { recordHostSizeLimits } from "./join/widths.ts";
 import { joinWitnesses } from "./join/witnesses.ts";
 import { readFiles } from "./read-files.ts";
 import { ESTATE_FILE, type Estate, writeEstate } from "./write/estate.ts";
@@ -120,10 +120,10 @@ export async function readInventory(
   notePartialPlaces(inventory, omitted, inferred);
   joinCeph(inventory);
   for (const cluster of inventory.clusters) {
-    recordWidths(cluster, inventory);
+    recordHostSizeLimits(cluster, inventory);
     rankPriorities(cluster, inventory);
   }
-  fillGaps(inventory);
+  fillMissingSizes(inventory);
   for (const cluster of inventory.clusters) completeMemoryUse(cluster);
   if (inventory.clusters.length === 0) {
     const what =

@@ -6,7 +6,7 @@ import type { Model } from "../model/model.ts";
 import { Parts } from "../model/parts.ts";
 import type { Part } from "../model/services.ts";
 import { needsByPart } from "../model/structure/needs.ts";
-import { reach } from "../scenario/compile/reach.ts";
+import { reachableFrom } from "../scenario/compile/reach.ts";
 import { type KeyPath, valueAt } from "../scenario/paths.ts";
 import type { ImportSnapshot } from "./changes.ts";
 
@@ -50,7 +50,7 @@ function dependentsOf(model: Model, roots: readonly Part[]): Set<string> {
   const parts = new Parts(model);
   const needs = needsByPart(model, parts);
   const starts = roots.map((root) => parts.of(root));
-  const reached = reach(starts, (part) => needs[part]?.map(({ dependent }) => dependent) ?? []);
+  const reached = reachableFrom(starts, (part) => needs[part]?.map(({ dependent }) => dependent) ?? []);
   return new Set(
     [...model.quorums, ...model.services].flatMap(({ name }, i) =>
       reached.has(parts.firstQuorum + i) ? name : [],

@@ -38,7 +38,7 @@ export function limitHosts(cluster: InventoryCluster, vm: Vm, test: HostTest): v
     if (isContradicted) {
       const hosts = vm.host ? `its host ${test.refusal.singular}` : `all hosts ${test.refusal.plural}`;
       const messageSuffix = `runs although ${hosts}, so the exports are inconsistent`;
-      addFact(vm, test.check, "doubt", messageSuffix);
+      addVmRestriction(vm, test.check, "doubt", messageSuffix);
     } else if (!vm.limits?.includes(limit)) vm.limits = [...(vm.limits ?? []), limit];
   }
 }
@@ -57,7 +57,7 @@ export function limitMigration(
   const excluded = limitsOf(cluster, test).find(({ unless }) => unless === undefined)?.excluded;
   const isStuck =
     excluded !== undefined && cluster.hosts.every((host) => host === vm.host || excluded.has(host));
-  if (isStuck) addFact(vm, test.check, "immovable", messageSuffix);
+  if (isStuck) addVmRestriction(vm, test.check, "immovable", messageSuffix);
   else limitHosts(cluster, vm, test);
   return isStuck;
 }
@@ -83,20 +83,25 @@ function limitsOf({ hosts, facts }: InventoryCluster, test: HostTest): readonly 
 }
 
 /** Records that `check` restricts `vm`. `messageSuffix` follows the VM's name in the message. */
-export function addFact(vm: Vm, check: CheckName, effect: VmFact["effect"], messageSuffix: string): void {
+export function addVmRestriction(
+  vm: Vm,
+  check: CheckName,
+  effect: VmFact["effect"],
+  messageSuffix: string,
+): void {
   if (vm.facts?.some((fact) => fact.effect === effect && fact.messageSuffix === messageSuffix)) return;
   vm.facts = [...(vm.facts ?? []), { check, effect, messageSuffix }];
 }
 
 /** Returns the first fact about a VM that has the given effect. */
-export function factOf({ facts }: Vm, effect: VmFact["effect"]): VmFact | undefined {
+export function findVmRestriction({ facts }: Vm, effect: VmFact["effect"]): VmFact | undefined {
   return facts?.find((fact) => fact.effect === effect);
 }
 
 /**
  * Records which checks of `cluster` cannot run, because the exports lack the sheet or list that they read.
  */
-export function recordInputs(
+export function recordMissingCheckInputs(
   { facts }: InventoryCluster,
   hasInput: Readonly<Partial<Record<CheckName, boolean>>>,
 ): void {

@@ -10,7 +10,7 @@
  */
 
 import { Arena, type ArenaSnapshot } from "./arena.ts";
-import { Journal, Marks } from "./journal.ts";
+import { Journal, Savepoints } from "./journal.ts";
 import { Times } from "./times.ts";
 
 /** A copy of all state arrays at one moment. It can be restored any number of times. */
@@ -41,7 +41,7 @@ export class StateArrays {
    */
   private readonly long = new Arena();
   private readonly undoables: Undoable[] = [];
-  private readonly marks = new Marks();
+  private readonly marks = new Savepoints();
 
   /** Allocates `n` zeroed doubles as simulation state. Throws a RangeError if `n` is not a valid length. */
   float64(n: number): Float64Array<ArrayBuffer> {

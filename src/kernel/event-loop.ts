@@ -2,7 +2,7 @@
 
 import type { EventQueue } from "./event-queue.ts";
 import { NONE } from "./none.ts";
-import { checkPace, eventsBetweenChecks } from "./runaway.ts";
+import { checkEventBudget, eventsBetweenChecks } from "./runaway.ts";
 import type { TimerHandler } from "./timers.ts";
 
 /**
@@ -45,7 +45,7 @@ export function runUntil(
         : fireWithHooks(queue, horizon, handlers, kinds, subjects, maxEvents, hooks);
     events += fired;
     if (fired < maxEvents || hooks?.isStopped?.() === true) break;
-    checkPace({
+    checkEventBudget({
       events,
       checks,
       sinceLastCheck: queue.now - before,

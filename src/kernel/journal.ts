@@ -13,7 +13,7 @@ const LOOP_COPY_MAX = 32;
  * The nested marks (savepoints) that a set of journals share. A rollback visits only the journals that have
  * changed.
  */
-export class Marks {
+export class Savepoints {
   /** The number of marks that are currently set. */
   depth = 0;
   /** The journals whose logs are not empty, in the order of their first records. */
@@ -28,7 +28,7 @@ export class Marks {
 }
 
 export class Journal {
-  private readonly marks: Marks;
+  private readonly marks: Savepoints;
   /**
    * For each row, the number of nested marks (savepoints) that were set when the row was last saved to the
    * undo log.
@@ -49,7 +49,7 @@ export class Journal {
   private length = 0;
 
   /** Creates a journal whose arrays each have `rows` rows of `width` values, allocated from `arena`. */
-  constructor(arena: Arena, marks: Marks, rows: number, width: number) {
+  constructor(arena: Arena, marks: Savepoints, rows: number, width: number) {
     this.marks = marks;
     this.savedAtDepth = new Uint16Array(rows);
     this.arena = arena;

@@ -51,7 +51,7 @@ interface Pace {
  * Throws `Runaway` if simulated time has stalled, or if the replication is on course to exceed its event
  * budget.
  */
-export function checkPace({ events, checks, sinceLastCheck, passed, length }: Pace): void {
+export function checkEventBudget({ events, checks, sinceLastCheck, passed, length }: Pace): void {
   // The events before the first progress check do not count against the replication's event limit, because
   // one early burst of events may be legitimate.
   if (sinceLastCheck >= MIN_ADVANCE && (checks - 1) / CHECKS_MAX <= passed / length) return;

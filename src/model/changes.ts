@@ -3,7 +3,7 @@
  * the ways in which a rollout can go wrong.
  */
 import type { Distribution } from "../kernel/distributions.ts";
-import type { Owner } from "./failures.ts";
+import type { FailureOwnerKind } from "./failures.ts";
 import type { Hours } from "./hours.ts";
 import type { MaintenancePolicy } from "./policies/maintenance.ts";
 
@@ -38,7 +38,7 @@ export interface Change {
  * instances of a stage all belong to one cluster.
  */
 export interface Stage {
-  readonly kind: Owner;
+  readonly kind: FailureOwnerKind;
   /**
    * The components that this stage of the rollout works on, as indices among the components of the stage's
    * `kind`.
@@ -103,7 +103,7 @@ export interface OperatorError {
    * The kind of component that the operator is working on, such as a host. The next field, `subject`, says
    * which one, by its index among the components of that kind.
    */
-  readonly owner: Owner;
+  readonly owner: FailureOwnerKind;
   readonly subject: number;
   /** The probability of this operator error each time a planned change works on the component. */
   readonly probability: number;

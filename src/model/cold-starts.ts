@@ -3,7 +3,7 @@ import { mean } from "../kernel/distributions.ts";
 import type { FailureProcess } from "./failures.ts";
 import type { Model } from "./model.ts";
 import type { Part } from "./services.ts";
-import { partsUnder } from "./structure/terms.ts";
+import { transitiveDependencies } from "./structure/terms.ts";
 
 /**
  * Returns whether `process` is a failure during the cold start of a service, or of a domain whose start takes
@@ -22,7 +22,7 @@ export function isFailedColdStart({ domains }: Model, { owner, subject, atStart 
  */
 export function coldStartMachines(model: Model, service: number): Part[] {
   const { clusters, hosts, groups, instances } = model;
-  const reached = partsUnder(model, { kind: "service", index: service });
+  const reached = transitiveDependencies(model, { kind: "service", index: service });
   const machines = reached.filter(({ kind }) => kind === "host" || kind === "instance");
   if (machines.length !== 1) return machines;
   const [{ kind, index }] = machines;

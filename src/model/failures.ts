@@ -4,7 +4,7 @@ import type { Effect, Slowness } from "./effects.ts";
 import type { Hours } from "./hours.ts";
 
 /** The kinds of component that can have failure processes. */
-export type Owner = "host" | "instance" | "domain" | "service";
+export type FailureOwnerKind = "host" | "instance" | "domain" | "service";
 
 /**
  * One failure mode of one component, modeled as an alternating renewal process with an independent clock. The
@@ -17,7 +17,7 @@ export interface FailureProcess {
    */
   readonly name: string;
   /** The kind of component that fails. `subject` is the component's index among those of that kind. */
-  readonly owner: Owner;
+  readonly owner: FailureOwnerKind;
   readonly subject: number;
   /** The cause to which failures are attributed, as an index into `Model.causes`. */
   readonly cause: number;
@@ -166,7 +166,7 @@ export function isSoftwareFault(process: FailureProcess): boolean {
  * Returns `{ isCalledCrash: true }` for an instance failure whose `name` in the scenario ends in the word
  * "crash", and otherwise an empty object.
  */
-export function crashMarkOf(
+export function crashFlagFor(
   owner: FailureProcess["owner"],
   name: string,
 ): Pick<FailureProcess, "isCalledCrash"> {

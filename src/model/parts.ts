@@ -103,6 +103,6 @@ export function causeNames(model: Model): string[] {
  * Returns the index in `causeNames` of a cause of downtime that is built into the simulator, such as
  * "maintenance" or "rollout".
  */
-export function engineCause(model: Model, cause: (typeof ENGINE_CAUSES)[number]): number {
+export function builtInCauseIndex(model: Model, cause: (typeof ENGINE_CAUSES)[number]): number {
   return model.causes.length + ENGINE_CAUSES.indexOf(cause);
 }

@@ -25,7 +25,7 @@ export function hasSiteLinksOrVoters({ domains, stores }: Pick<Model, "domains" 
 }
 
 /** Returns the site, among `sites`, that contains a component with these `requirements`, or -1. */
-export function siteAround(
+export function enclosingSite(
   domains: readonly Domain[],
   requirements: readonly Requirement[],
   sites: readonly number[],
@@ -40,7 +40,7 @@ export function siteAround(
 
 /** Returns the site, among `sites`, that is `domain` or contains it, or -1. */
 export function siteOfDomain(domains: readonly Domain[], domain: number, sites: readonly number[]): number {
-  return sites.includes(domain) ? domain : siteAround(domains, domains[domain].requirements, sites);
+  return sites.includes(domain) ? domain : enclosingSite(domains, domains[domain].requirements, sites);
 }
 
 /** Returns the voters of a datastore that are not among its sides. */

@@ -1,5 +1,5 @@
 import { renderToString } from "preact-render-to-string";
-import { policyHash, readBundle } from "../report/bundles.ts";
+import { contentSecurityHash, readBundle } from "../report/bundles.ts";
 import { THEME } from "../report/charts/theme.ts";
 import { escaped } from "../report/svg/xml.ts";
 import { Picture } from "../report/topology/picture.tsx";
@@ -23,7 +23,7 @@ export function playPage(openings: readonly InitialView[], still: SiteSnapshot, 
   const contents: Contents = { openings, worker: readBundle("worker.js") };
   // This Content Security Policy blocks all network access and allows only the embedded script and style, so
   // names in a scenario cannot inject code.
-  const policy = `default-src 'none'; script-src ${policyHash(script)}; style-src ${policyHash(style)}; worker-src blob:; base-uri 'none'; form-action 'none'`;
+  const policy = `default-src 'none'; script-src ${contentSecurityHash(script)}; style-src ${contentSecurityHash(style)}; worker-src blob:; base-uri 'none'; form-action 'none'`;
   return `<!doctype html>
 <html lang="en">
 <head>

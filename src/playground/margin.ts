@@ -71,8 +71,8 @@ export function tightestConditionOf(
  * Returns the indexes of the component `part` and, for a service or quorum, of all that it transitively
  * needs.
  */
-export function partsBehind(plan: SitePlan, part: Part): number[] {
+export function partAndItsDependencies(plan: SitePlan, part: Part): number[] {
   const locks = (part.kind === "service" && failoverOf(plan.model, part.index)?.needs) || [];
   const needed = [...partsOfTerms(plan.model, part), ...locks];
-  return [plan.parts.of(part), ...needed.flatMap((inner) => partsBehind(plan, inner))];
+  return [plan.parts.of(part), ...needed.flatMap((inner) => partAndItsDependencies(plan, inner))];
 }

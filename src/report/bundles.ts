@@ -8,6 +8,6 @@ export function readBundle(name: "main.js" | "main.css" | "worker.js" | "report.
 }
 
 /** Returns the hash by which a content security policy allows the inline script or style `text`. */
-export function policyHash(text: string): string {
+export function contentSecurityHash(text: string): string {
   return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 }

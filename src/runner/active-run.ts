@@ -35,16 +35,16 @@ import {
   extendForUnbreachedSlos,
   extendForUnforcedYears,
 } from "./plan.ts";
-import { awaitedLater } from "./pool/in-order.ts";
+import { markAsHandled } from "./pool/in-order.ts";
 import { secondsSince } from "./pool/progress.ts";
 import { replicate } from "./pool/replicate.ts";
 import type { PooledRunner } from "./pool/replication-pool.ts";
 import { type DecidingEstimate, type Plan, precisionWarnings } from "./precision.ts";
 import { expectedSize, provisionalDowntimes } from "./provisional.ts";
 import {
-  featuredAmong,
   type PathRecorder,
   recordPathOnCurrentThread,
+  serviceToFeature,
   type WorstSamplePath,
   worstSamplePath,
 } from "./replay/worst-case.ts";
@@ -182,7 +182,7 @@ export class ActiveRun {
     const tables = await this.#tables?.close(finished);
     this.#tables = undefined;
     // The workers compute the placements and replay the worst outage while this thread estimates the metrics.
-    const placements = awaitedLater(
+    const placements = markAsHandled(
       this.#onThread(
         (runner) => runner.placements(placementsExamined(model)),
         () => [],
@@ -243,7 +243,7 @@ export class ActiveRun {
   async #startWorstCase(folder: string): Promise<{ path?: Promise<WorstSamplePath | undefined> }> {
     const { model, sampling, options } = this.#run;
     const { replications: finished, services } = this.accumulator;
-    const service = featuredAmong(
+    const service = serviceToFeature(
       model.services.filter((_, i) => 1 - momentsOf(services[i].downtimeShares.values()).mean < 1),
       hasObjective,
     );

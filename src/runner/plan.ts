@@ -14,7 +14,7 @@ import {
 } from "../metrics/definitions/service/exceedance-chance.ts";
 import { shareWithMargins } from "../metrics/definitions/service/lasting-margins.ts";
 import { REPLICATIONS_TO_DECIDE_MIN } from "../metrics/definitions/service/objective.ts";
-import { isFromUnforced, unforcedIfPoolingUnsafe } from "../metrics/definitions/service/pooling.ts";
+import { isFromUnforcedYears, unforcedIfPoolingUnsafe } from "../metrics/definitions/service/pooling.ts";
 import { type Slo, slosOf } from "../metrics/definitions/service/thresholds.ts";
 import { estimateService } from "../metrics/estimates/estimate.ts";
 import type { Model } from "../model/model.ts";
@@ -22,7 +22,7 @@ import { hasObjective, type RecoveryObjective } from "../model/services.ts";
 import { normalQuantile } from "../statistics/distributions.ts";
 import { momentsOf } from "../statistics/moments.ts";
 import { log } from "../statistics/numerics/elementary.ts";
-import { HALVES } from "../statistics/uncertainty/parameter-samples.ts";
+import { SAMPLE_HALF_COUNT } from "../statistics/uncertainty/parameter-samples.ts";
 import type { SamplingSetup } from "./method.ts";
 import type { RunnerOptions } from "./options.ts";
 import { GROWTH_MAX, planReplications } from "./pilot.ts";
@@ -162,7 +162,7 @@ export function extendForUnforcedYears(plan: Plan, accumulator: RunAccumulator, 
     if (!hasShare || unforcedIfPoolingUnsafe(services[i], uncertainty) === undefined) return false;
     const unavailability = shareWithMargins(services[i], "downtime", options);
     const { thresholds } = estimateService(service, services[i], unavailability, options.confidence, options);
-    return thresholds.some(({ verdict, reached }) => verdict === "undecided" && isFromUnforced(reached));
+    return thresholds.some(({ verdict, reached }) => verdict === "undecided" && isFromUnforcedYears(reached));
   });
   return isOpen ? withAtLeast(plan, GROWTH_MAX * replications) : plan;
 }
@@ -281,12 +281,14 @@ function goalOf(
  */
 function planOverAllSamples(goal: PrecisionGoal, { services }: Model): Plan {
   const maximum =
-    goal.events === undefined ? goal.maximum : HALVES * Math.max(1, Math.floor(goal.maximum / HALVES));
+    goal.events === undefined
+      ? goal.maximum
+      : SAMPLE_HALF_COUNT * Math.max(1, Math.floor(goal.maximum / SAMPLE_HALF_COUNT));
   return {
     goal: { ...goal, maximum },
-    replications: Math.min(HALVES, maximum),
+    replications: Math.min(SAMPLE_HALF_COUNT, maximum),
     pilotReplications: 0,
-    step: HALVES,
+    step: SAMPLE_HALF_COUNT,
     services: serviceGoals(goal, services.length).map(({ index, precision }) => ({
       service: services[index].name,
       precision,

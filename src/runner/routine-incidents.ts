@@ -4,7 +4,7 @@
  */
 
 import type { Model } from "../model/model.ts";
-import { engineCause } from "../model/parts.ts";
+import { builtInCauseIndex } from "../model/parts.ts";
 import { batchOf, rowsOf } from "../tables/batch-rows.ts";
 import type { ColumnBatch } from "../tables/table.ts";
 import { CHAINS, INCIDENTS, VIOLATIONS } from "../tables/tables.ts";
@@ -16,7 +16,7 @@ const ROUTINE_CAUSES = ["rebalancing", "maintenance", "rollout", "peak load"] as
  * only if it took something down, or if a causal chain or rule violation refers to it.
  */
 export function incidentsWithoutRoutine(batches: readonly ColumnBatch[], model: Model): ColumnBatch {
-  const routine = ROUTINE_CAUSES.map((cause) => engineCause(model, cause));
+  const routine = ROUTINE_CAUSES.map((cause) => builtInCauseIndex(model, cause));
   const incidents = batchOf(batches, INCIDENTS);
   const { cause, recovery_s, replication, incident } = rowsOf(batches, INCIDENTS).columns;
   if (!routine.some((code) => cause.includes(code))) return incidents;

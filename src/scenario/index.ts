@@ -2,11 +2,11 @@
  * The entry point of the scenario language: parses YAML into a resolved scenario and compiles that into a
  * model.
  */
-export { compile, compileFixed, resolveNames } from "./compile/compile.ts";
+export { compile, compileAtChosenValues, resolveNames } from "./compile/compile.ts";
 export { type DefaultRate, defaultRates } from "./load/default-rates.ts";
 export { loadScenario, parseScenario, parseVariants, scenarioHash, scenarioNameOf } from "./load/files.ts";
 export { type FileTexts, parseRaw, type Resolved } from "./load/load.ts";
-export { notesOn } from "./load/notes.ts";
+export { notesOnDefaults } from "./load/notes.ts";
 export { collectOrThrow, type Problem, problemsText, ScenarioError } from "./load/problems.ts";
 export type { ExplainedValue } from "./schema/config-node.ts";
 export { jsonSchema, type Scenario } from "./schema/scenario.ts";

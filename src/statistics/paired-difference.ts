@@ -3,7 +3,7 @@ import { normalQuantile } from "./distributions.ts";
 import { checkConfidence, checkNotEmpty, type Interval } from "./interval.ts";
 import { type Moments, momentsOf, variance } from "./moments.ts";
 import { countNonZero } from "./pilot.ts";
-import { smallestThat } from "./replications-needed.ts";
+import { smallestIntegerWhere } from "./replications-needed.ts";
 import { signedMeanInterval, signedMeanMargins, signedMomentsOf } from "./signed-mean-interval.ts";
 
 /**
@@ -204,7 +204,7 @@ function replicationsToSettle(
   let enough = 4 * count;
   while (enough < replicationsMax && !settles(enough)) enough *= 4;
   if (enough >= replicationsMax) return undefined;
-  return smallestThat(settles, Math.max(count + 1, enough / 4), enough);
+  return smallestIntegerWhere(settles, Math.max(count + 1, enough / 4), enough);
 }
 
 /**

@@ -14,7 +14,7 @@
  */
 
 import { unvaryingInterval } from "./availability.ts";
-import { CELLS, compoundPoissonMasses, convolve, discretize } from "./compound-poisson.ts";
+import { compoundPoissonMasses, convolve, discretize, GRID_CELLS } from "./compound-poisson.ts";
 import { studentQuantile } from "./distributions.ts";
 import { checkConfidence, type Interval } from "./interval.ts";
 import { momentsOf, variance } from "./moments.ts";
@@ -92,7 +92,7 @@ const ROUNDING = 1e-12;
 const STEP_SHARE = 0.02;
 const STEP_MIN = 1e-6;
 /** The relative distance from a step at which the grid is accurate again. */
-const STEP_REACH = 5 / CELLS;
+const STEP_REACH = 5 / GRID_CELLS;
 
 const METHOD = "put together from episodes as they come at random, delta method on the logit";
 
@@ -147,8 +147,8 @@ export class Periods {
   #hasStepAt(level: number): boolean {
     if (level === 0 || this.#data.episodes.amounts.length === 0) return false;
     const { total } = this.#cdfsUpTo(level);
-    const limit = Math.max(STEP_MIN, STEP_SHARE * Math.min(total[CELLS], 1 - total[CELLS]));
-    return [CELLS - 2, CELLS - 1].some(
+    const limit = Math.max(STEP_MIN, STEP_SHARE * Math.min(total[GRID_CELLS], 1 - total[GRID_CELLS]));
+    return [GRID_CELLS - 2, GRID_CELLS - 1].some(
       (cell) => Math.abs(total[cell + 1] - 2 * total[cell] + total[cell - 1]) > limit,
     );
   }
@@ -200,9 +200,9 @@ export class Periods {
       const total = cdfs.sorted;
       const cell = total.findIndex((value) => value >= share);
       if (cell < 0) return upTo;
-      if (cell <= CELLS / REFINEMENT) continue;
+      if (cell <= GRID_CELLS / REFINEMENT) continue;
       const over = (share - total[cell - 1]) / (total[cell] - total[cell - 1]);
-      return ((cell - 1 + over) / CELLS) * upTo;
+      return ((cell - 1 + over) / GRID_CELLS) * upTo;
     }
   }
 
@@ -226,7 +226,7 @@ export class Periods {
    * Returns the estimated share of periods (such as years) whose downtime is at most the threshold `level`.
    */
   shareAt(level: number): number {
-    return this.#cdfsUpTo(level).total[CELLS];
+    return this.#cdfsUpTo(level).total[GRID_CELLS];
   }
 
   #cdfsUpTo(level: number): PeriodCdfs {
@@ -250,7 +250,7 @@ export class Periods {
   #logitMarginAt(level: number, confidence: number): number {
     const { seen, replications, length, episodes } = this.#data;
     const { total, episodes: episodeCdf } = this.#cdfsUpTo(level);
-    const share = total[CELLS];
+    const share = total[GRID_CELLS];
     if (replications < 2 || share <= 0 || share >= 1) return Number.POSITIVE_INFINITY;
     const shareUpTo = (shares: Float64Array, rest: number) =>
       rest < 0 ? 0 : interpolate(shares, rest / (level || 1));
@@ -284,7 +284,7 @@ function cumulated(cells: Float64Array): Float64Array {
 
 /** Interpolates linearly between grid values. `position` runs from 0 at the grid's start to 1 at its end. */
 function interpolate(cells: Float64Array, position: number): number {
-  const cell = Math.min(Math.floor(position * CELLS), CELLS - 1);
-  const over = position * CELLS - cell;
+  const cell = Math.min(Math.floor(position * GRID_CELLS), GRID_CELLS - 1);
+  const over = position * GRID_CELLS - cell;
   return cells[cell] + over * (cells[cell + 1] - cells[cell]);
 }

@@ -83,7 +83,7 @@ export function replicationsNeeded(
     const limits = hallLimits(n, skew, confidence);
     return Math.sqrt(squaredCvUpper(n) / n) * ((limits.above - limits.below) / 2) <= relativePrecision;
   };
-  const replications = smallestThat(isPrecise, minimum, maximum);
+  const replications = smallestIntegerWhere(isPrecise, minimum, maximum);
   return {
     replications,
     capped: !isPrecise(replications),
@@ -96,7 +96,7 @@ export function replicationsNeeded(
  * Returns the smallest integer in [`low`, `high`] that satisfies `condition`, or `high` if none does. It uses
  * binary search, so `condition` must stay true once it is true.
  */
-export function smallestThat(condition: (n: number) => boolean, low: number, high: number): number {
+export function smallestIntegerWhere(condition: (n: number) => boolean, low: number, high: number): number {
   let first = low;
   let last = high;
   while (first < last) {

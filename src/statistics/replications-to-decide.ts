@@ -6,7 +6,7 @@ import { normalCdf } from "./distributions.ts";
 import { checkConfidence, checkNotEmpty } from "./interval.ts";
 import { hallLimits } from "./mean-interval.ts";
 import { momentsOf, skewness, variance } from "./moments.ts";
-import { smallestThat } from "./replications-needed.ts";
+import { smallestIntegerWhere } from "./replications-needed.ts";
 
 /**
  * The upper end of the search in `replicationsToDecide`, as a multiple of the replications run so far. The
@@ -54,7 +54,7 @@ export function replicationsToDecide(
     const missed = normalCdf((mean - limit - halfWidth * limits.above) / error);
     return met + missed >= chance;
   };
-  return smallestThat(isProbable, count + 1, GROWTH_MAX * count);
+  return smallestIntegerWhere(isProbable, count + 1, GROWTH_MAX * count);
 }
 
 /**

@@ -1,10 +1,10 @@
 import type { Data, Vector } from "apache-arrow";
 import {
-  blankOf,
   type Column,
   type ColumnArray,
   type ColumnsOf,
   createColumnArray,
+  initialCellValue,
   joinedBatches,
   type Table,
 } from "../tables/table.ts";
@@ -63,7 +63,7 @@ function plainColumn(data: Data, column: Column): ColumnArray {
   const { values, length, nullCount } = data;
   const result = createColumnArray(column.type, length);
   if (column.type === "bool") return unpackBits(values, result as Uint8Array<ArrayBuffer>);
-  const blank = blankOf(column);
+  const blank = initialCellValue(column);
   if (nullCount === length) return result.fill(blank);
   result.set(values.subarray(0, length));
   if (nullCount > 0) for (let row = 0; row < length; row++) if (!data.getValid(row)) result[row] = blank;

@@ -17,7 +17,7 @@ export const SCENARIO_FILE = "scenario.yaml";
  * The file that bundles the other files a scenario references, as a map from file name to content. Absent if
  * the scenario references none.
  */
-export const FILES_FILE = "files.json";
+export const REFERENCED_FILES_FILE = "files.json";
 /** The file with the importance sampling plan. Absent for plain Monte Carlo. */
 export const BRANCHES_FILE = "branches.json";
 /**
@@ -26,7 +26,7 @@ export const BRANCHES_FILE = "branches.json";
  */
 export const RESOLVED_FILE = "resolved.json";
 /** The file with the timeline of the worst replication, which the report displays. */
-export const WORST_FILE = "worst.json";
+export const WORST_TIMELINE_FILE = "worst.json";
 /**
  * The file that lists the scenario files behind the results. It is written only if the folder name was chosen
  * automatically.
@@ -50,7 +50,7 @@ export const ORIGINAL_REPORT_FILE = "report-original.html";
  * The subfolder for work in progress: checkpoints, the request.json of the run they belong to, lock files and
  * the result being written.
  */
-export const UNFINISHED = "unfinished";
+export const UNFINISHED_FOLDER = "unfinished";
 
 /** The table with the points of a sweep. Its columns depend on the swept parameters. */
 export const SWEEP_FILE = "sweep.arrow";
@@ -65,10 +65,10 @@ export const RUN_FILES = [
   REPORT_FILE,
   ORIGINAL_REPORT_FILE,
   ...TABLE_FILES,
-  FILES_FILE,
+  REFERENCED_FILES_FILE,
   BRANCHES_FILE,
   RESOLVED_FILE,
-  WORST_FILE,
+  WORST_TIMELINE_FILE,
   SCENARIO_FILE,
   ADVISED_FILE,
   ADVISED_LOG_FILE,
@@ -89,5 +89,5 @@ export function writeScenario(
   { text, files }: { readonly text: string; readonly files: Readonly<Record<string, string>> },
 ): void {
   writeAtomically(join(folder, SCENARIO_FILE), [text]);
-  if (Object.keys(files).length > 0) writeJson(folder, FILES_FILE, files);
+  if (Object.keys(files).length > 0) writeJson(folder, REFERENCED_FILES_FILE, files);
 }

@@ -3,11 +3,11 @@
  */
 import { type Data, makeData, RecordBatch, Schema, Struct, type Vector } from "apache-arrow";
 import {
-  blankOf,
   type Column,
   type ColumnArray,
   type ColumnType,
   createColumnArray,
+  initialCellValue,
 } from "../tables/table.ts";
 import { arrowColumn } from "./arrow-column.ts";
 import { damagedFileError } from "./results-error.ts";
@@ -61,7 +61,7 @@ export function withComputedColumn(
 export function withConstantColumn(
   source: TableSource,
   column: Column,
-  value = blankOf(column),
+  value = initialCellValue(column),
 ): TableSource {
   return withComputedColumn(source, column, ({ numRows }) =>
     createColumnArray(column.type, numRows).fill(value),

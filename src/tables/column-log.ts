@@ -1,9 +1,9 @@
 import {
-  blankOf,
   type ColumnArray,
   type ColumnBatch,
   type ColumnsOf,
   createColumnArray,
+  initialCellValue,
   type Table,
 } from "./table.ts";
 
@@ -33,7 +33,7 @@ export class ColumnLog<T extends Table> {
       throw new RangeError(`capacity ${capacity} is not positive`);
     this.table = table;
     this.capacity = capacity;
-    this.blanks = table.columns.map(blankOf);
+    this.blanks = table.columns.map(initialCellValue);
     this.inOrder = table.columns.map((column) => createColumnArray(column.type, capacity));
     this.inOrder.forEach((array, index) => {
       array.fill(this.blanks[index]);

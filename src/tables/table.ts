@@ -110,7 +110,7 @@ export function createColumnArray(type: ColumnType, length: number): ColumnArray
  * Returns the initial value of a cell: -1 in dictionary-encoded (`name`) columns, the null marker in other
  * nullable columns, and otherwise 0.
  */
-export function blankOf(column: Column): number {
+export function initialCellValue(column: Column): number {
   if (column.type === "name") return -1;
   if (!column.nullable) return 0;
   return column.type === "float64" ? Number.NaN : -1;

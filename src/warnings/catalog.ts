@@ -11,18 +11,18 @@ import { refusalText } from "../text/format/refusal.ts";
 import { type SettingEffect, settingEffectText } from "./setting-effects.ts";
 import type { RuleAdvice } from "./single-points/rule-advice.ts";
 import { CAUSE_WARNINGS } from "./wording/cause-catalog.ts";
-import { EFFECT_SETTINGS } from "./wording/effect-catalog.ts";
+import { EFFECT_WARNINGS } from "./wording/effect-catalog.ts";
 import { IMPORT_WARNINGS } from "./wording/import-catalog.ts";
 import { OVERLOAD } from "./wording/overload-catalog.ts";
 import { type PlacementShare, placementShareText } from "./wording/placement-share.ts";
 import {
   noFailoverNodeText,
-  POD_SETTINGS,
   POD_SINGLE_POINTS,
+  POD_WARNINGS,
   pendingPodsText,
 } from "./wording/pod-catalog.ts";
 import { PRECISION_WARNINGS } from "./wording/precision-catalog.ts";
-import { SITE_SETTINGS, STORAGE_SINGLE_POINTS } from "./wording/site-catalog.ts";
+import { SITE_WARNINGS, STORAGE_SINGLE_POINTS } from "./wording/site-catalog.ts";
 import { STUDY_WARNINGS, SWEEP_WARNINGS } from "./wording/study-catalog.ts";
 
 type WarningParts = readonly string[];
@@ -251,9 +251,9 @@ const SCENARIO = {
       `The replicas of ${datastore} are on different hosts, but they can all be in one ${domain_kind}. ` +
       `For a stretched cluster, write apart: ${domain_kind}.`,
   },
-  ...EFFECT_SETTINGS,
-  ...SITE_SETTINGS,
-  ...POD_SETTINGS,
+  ...EFFECT_WARNINGS,
+  ...SITE_WARNINGS,
+  ...POD_WARNINGS,
   "log-with-random-failures": {
     description: "Logged outages add to random failures.",
     message: () =>

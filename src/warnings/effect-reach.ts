@@ -7,7 +7,7 @@ import { type FailureProcess, isDefragmentation } from "../model/failures.ts";
 import type { Model } from "../model/model.ts";
 import { hasSiteLinksOrVoters } from "../model/sites.ts";
 import { type Dependent, dependentsOf, passesEffect } from "../model/structure/dependents.ts";
-import { reach } from "../scenario/compile/reach.ts";
+import { reachableFrom } from "../scenario/compile/reach.ts";
 import type { EffectSpec } from "../scenario/schema/effects.ts";
 import type { NoEffectReason } from "./wording/effect-catalog.ts";
 
@@ -80,7 +80,7 @@ export class EffectReach {
             path.owner === owner && passes(path) && passesEffect(all[origin], all[domain], path.requirement),
         )
         .map(({ subject }) => subject);
-    const domains = [...reach([origin], (domain) => next(domain, "domain"))];
+    const domains = [...reachableFrom([origin], (domain) => next(domain, "domain"))];
     return { domains, hosts: domains.flatMap((domain) => next(domain, "host")) };
   }
 

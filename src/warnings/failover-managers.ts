@@ -4,7 +4,7 @@
  */
 import { isSoftwareFault } from "../model/failures.ts";
 import type { Model } from "../model/model.ts";
-import { partsUnder } from "../model/structure/terms.ts";
+import { transitiveDependencies } from "../model/structure/terms.ts";
 import { failureModesOf } from "../scenario/compile/compile.ts";
 import type { Resolved } from "../scenario/index.ts";
 import type { ScenarioFinding } from "./warning.ts";
@@ -39,7 +39,7 @@ export function unknownManagerNeedWarnings({ data = [], services }: Model): Scen
 export function guessedScopeWarnings(resolved: Resolved, model: Model): ScenarioFinding[] {
   const members = (model.data ?? []).flatMap(({ members, failover }) =>
     failover.databaseTakes && members.length > 1
-      ? members.flatMap((member) => partsUnder(model, member))
+      ? members.flatMap((member) => transitiveDependencies(model, member))
       : [],
   );
   const managed = new Set(members.flatMap(({ kind, index }) => (kind === "instance" ? index : [])));

@@ -7,7 +7,7 @@ import { dependenciesOf } from "../model/causes/software.ts";
 import type { Model } from "../model/model.ts";
 import { Parts } from "../model/parts.ts";
 import type { Part } from "../model/services.ts";
-import { reach } from "../scenario/compile/reach.ts";
+import { reachableFrom } from "../scenario/compile/reach.ts";
 import type { Resolved } from "../scenario/index.ts";
 import { type ImportedValues, importedValues } from "../scenario/load/imported-values.ts";
 import { asMap, isMap, type KeyPath, type RawMap, valueAt } from "../scenario/paths.ts";
@@ -127,7 +127,7 @@ function isClosed(owner: KeyPath, key: string, written: RawMap, imported: Import
       Object.entries(asMap(valueAt(written, ["services", caller, "calls"]))).flatMap(([callee, need]) =>
         need === wanted ? callee : [],
       );
-    const required = reach([String(path[1])], (caller) => calleesOf(caller, "required"));
+    const required = reachableFrom([String(path[1])], (caller) => calleesOf(caller, "required"));
     return calleesOf(String(path[1]), "assumed").every((callee) => required.has(callee));
   }
   if (key !== "calls") return pathsOf(written, key, owner).some(imported.isSupplied);

@@ -1,6 +1,6 @@
 /** Checks the disk space of distributed datastores, and the memory that a platform needs for itself. */
 
-import { GENERIC_FILL, PRODUCTION, platformOverhead } from "../catalog/production.ts";
+import { DEFAULT_MAX_FILL, PRODUCTION, platformOverhead } from "../catalog/production.ts";
 import type { Cluster } from "../model/clusters.ts";
 import type { Datastore, ReplicatedDatastore } from "../model/datastores.ts";
 import type { Model } from "../model/model.ts";
@@ -60,7 +60,7 @@ export function diskNeedOf(
   const fillOf = (store: Datastore): number =>
     Math.min(
       plan?.fillMax ?? 1,
-      PRODUCTION[cluster.platform]?.datastores[productOf(store)]?.fill ?? GENERIC_FILL,
+      PRODUCTION[cluster.platform]?.datastores[productOf(store)]?.fill ?? DEFAULT_MAX_FILL,
     );
   const rawOf = ({ store, disk }: (typeof volumes)[number]): number =>
     disk * (measuredRedundancy(scenario, cluster, store) ?? store.replicas);

@@ -7,7 +7,7 @@ import type { Requirement } from "../model/domains.ts";
 import { hasRandomFaults } from "../model/injection/without-random-faults.ts";
 import type { InstanceGroup } from "../model/instances.ts";
 import type { Model } from "../model/model.ts";
-import { siteAround, siteOfDomain } from "../model/sites.ts";
+import { enclosingSite, siteOfDomain } from "../model/sites.ts";
 import type { Resolved, Scenario } from "../scenario/index.ts";
 import { declaredStores } from "./stretched-storage.ts";
 import type { ScenarioFinding } from "./warning.ts";
@@ -111,6 +111,6 @@ function holdersOf({ domains, hosts }: Model, store: Datastore): Located {
 function placesOf({ domains }: Model, components: Located, level: string): number[] {
   const places = [...domains.keys()].filter((domain) => domains[domain].level === level);
   if (places.length === 0) return [];
-  const found = new Set(components.map(({ requirements }) => siteAround(domains, requirements, places)));
+  const found = new Set(components.map(({ requirements }) => enclosingSite(domains, requirements, places)));
   return places.filter((place) => found.has(place));
 }

@@ -2,7 +2,7 @@
 
 import type { Model } from "../model/model.ts";
 import { hasObjective, type Service } from "../model/services.ts";
-import { reach } from "../scenario/compile/reach.ts";
+import { reachableFrom } from "../scenario/compile/reach.ts";
 import { isAllOfServicesTerm } from "../scenario/compile/services/calls.ts";
 import { isPodServiceName } from "../scenario/load/imported-names.ts";
 import type { ImportedValues } from "../scenario/load/imported-values.ts";
@@ -66,12 +66,12 @@ export function uncertainCallWarnings(
   return reported
     .filter((root) => downtimes[root] >= DOWNTIME_MIN)
     .flatMap((root) => {
-      const reached = [...reach([root], (each) => requiredBy(services[each]))];
+      const reached = [...reachableFrom([root], (each) => requiredBy(services[each]))];
       const calls = reached.flatMap((each) => uncertain[each]);
       const database = onlyDatabaseAmong(model, reached, imported);
       // `certain` holds the services that the root requires through certain calls alone. Making a call to one
       // of them optional saves no downtime.
-      const certain = reach([root], (each) =>
+      const certain = reachableFrom([root], (each) =>
         requiredBy(services[each]).filter((other) => !uncertain[each].some(({ callee }) => callee === other)),
       );
       const [[callee, same] = []] = grouped(calls, (call) => call.callee)

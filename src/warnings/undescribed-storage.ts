@@ -1,7 +1,7 @@
 /** Warns if shared storage that the scenario does not describe spans several rooms, zones or sites. */
 import type { Cluster } from "../model/clusters.ts";
 import type { Model } from "../model/model.ts";
-import { partsUnder } from "../model/structure/terms.ts";
+import { transitiveDependencies } from "../model/structure/terms.ts";
 import { hostsOnUndescribedStorage } from "../model/structure/undescribed-storage.ts";
 import { ancestorsOf } from "../scenario/compile/domains/domain-graph.ts";
 import type { Resolved } from "../scenario/index.ts";
@@ -48,7 +48,7 @@ export function undescribedStorageWarnings({ legacy }: Resolved, model: Model): 
 /** Returns whether any instance uses shared storage, apart from a built-in appliance such as vCenter. */
 function hasOwnSharedDisks(model: Model, { instances, management }: Cluster): boolean {
   const isBuiltIn = isManagementPlaneName(model.services[management]?.name ?? "");
-  const parts = isBuiltIn ? partsUnder(model, { kind: "service", index: management }) : [];
+  const parts = isBuiltIn ? transitiveDependencies(model, { kind: "service", index: management }) : [];
   const appliances = new Set(parts.flatMap(({ kind, index }) => (kind === "instance" ? index : [])));
   return instances.some(
     (instance) =>

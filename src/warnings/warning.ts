@@ -88,7 +88,7 @@ const SELECTING_FIGURES: readonly string[] = [
  * Returns a grouping key that is equal for warnings whose messages differ only in names, amounts and
  * locations.
  */
-export function statementOf({ code, figures }: Warning): string {
+export function warningGroupKey({ code, figures }: Warning): string {
   const shape = Object.entries(figures).map(([key, value]) =>
     typeof value === "string" && SELECTING_FIGURES.includes(key) ? `${key}: ${value}` : key,
   );

@@ -1,7 +1,7 @@
 /** The result of `quorate advise`. It is the same in run.json, in `--json` output and in the library. */
 import { z } from "zod";
 import { CHANGE_KINDS, CHANGE_STATUSES } from "../../tables/schemas/advice.ts";
-import { AMOUNT, DOMINANT_CAUSE, SEARCH_FIELDS } from "../designs/figures.ts";
+import { AMOUNT_SCHEMA, DOMINANT_CAUSE, SEARCH_FIELDS } from "../designs/figures.ts";
 
 const PATCH = z.record(z.string(), z.unknown());
 
@@ -18,13 +18,13 @@ const SETTING = z.object({
 /** What one design saves in downtime, money and data compared with another. */
 const SAVING = z.object({
   /** The downtime saved per year, summed over the advised services, in seconds. */
-  saving_s_per_year: AMOUNT,
+  saving_s_per_year: AMOUNT_SCHEMA,
   /** The cost of downtime saved per year, which is the break-even price. Null without prices. */
-  value_per_year: AMOUNT.nullable(),
+  value_per_year: AMOUNT_SCHEMA.nullable(),
   /** The added cost per year, or null if the scenario does not price the change. */
   cost_per_year: z.number().nullable(),
   /** The seconds of writes saved from loss per year. Null if data loss is not simulated. */
-  data_loss_saving_s_per_year: AMOUNT.nullable(),
+  data_loss_saving_s_per_year: AMOUNT_SCHEMA.nullable(),
   /** Whether the figures come from fresh seeds. Screening figures can be inflated by the selection. */
   confirmed: z.boolean(),
   replications: z.int().positive(),
@@ -111,7 +111,7 @@ const UNREPLICATED = z.object({
   /** The advised services that need it. */
   affects: z.array(z.string()),
   /** The time per year in which it has too few pods today, or null if that was not measured. */
-  downtime_s_per_year: AMOUNT.nullable(),
+  downtime_s_per_year: AMOUNT_SCHEMA.nullable(),
 });
 
 const VERDICT = z.enum(["met", "missed", "undecided"]);
@@ -136,8 +136,8 @@ export const ADVICE_MANIFEST = z.object({
    * The summed downtime per year of the advised services, without and with the plan. Null if the search was
    * interrupted before measuring it.
    */
-  downtime_s_per_year: AMOUNT.nullable(),
-  advised_downtime_s_per_year: AMOUNT.nullable(),
+  downtime_s_per_year: AMOUNT_SCHEMA.nullable(),
+  advised_downtime_s_per_year: AMOUNT_SCHEMA.nullable(),
   /**
    * The summed error budgets of the advised services. Present only if each service has an availability SLO
    * that counts all downtime.
@@ -199,7 +199,7 @@ export type Advice = z.infer<typeof ADVICE_MANIFEST>;
 /** One change that `advise` tried. */
 export type AdvisedChange = z.infer<typeof CHANGE>;
 /** An estimate with its confidence interval. */
-export type AdvisedAmount = z.infer<typeof AMOUNT>;
+export type AdvisedAmount = z.infer<typeof AMOUNT_SCHEMA>;
 export type AdvisedSaving = z.infer<typeof SAVING>;
 /** A large root cause or a single point of failure that remains after the recommended changes. */
 export type RemainingRisk = z.infer<typeof GAP>;

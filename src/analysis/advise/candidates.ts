@@ -57,12 +57,12 @@ export function candidateChangesTo(
 /** Proposes `candidate` again for `design`. Returns undefined if it no longer applies. */
 export function reapplyCandidate(candidate: ChangeCandidate, design: SiteDesign): AppliedChange | undefined {
   const { id } = candidate;
-  const change = withoutSubjects({ candidate, before: design }, []);
+  const change = changeExcludingTargets({ candidate, before: design }, []);
   return change && { ...change, candidate: { ...change.candidate, id } };
 }
 
 /** Returns a change without the subjects `omitted`, or undefined if nothing valid remains. */
-export function withoutSubjects(
+export function changeExcludingTargets(
   { candidate, before }: Omit<AppliedChange, "after">,
   omitted: readonly string[],
 ): AppliedChange | undefined {

@@ -26,7 +26,7 @@ const BY_KIND: readonly (readonly [kinds: string, consideration: string])[] = [
  * Returns a sentence that suggests how to mitigate a root cause. `kind` is a result of `kindOfCause`, such as
  * a kind of domain.
  */
-export function considerationFor(kind: string): string {
+export function mitigationHintFor(kind: string): string {
   const [, consideration = "redundancy that does not share this cause, and a faster repair"] =
     BY_KIND.find(([kinds]) => kinds.split(" ").includes(kind)) ?? [];
   return `Consider ${consideration.replace("KIND", kind)}.`;

@@ -1,7 +1,12 @@
 /** Finds the instance groups whose downtime can matter to a service. */
 import type { Model } from "../../model/model.ts";
 import type { Part } from "../../model/services.ts";
-import { partsOfTerms, partsUnder, singlePointsOfTerms, termsOf } from "../../model/structure/terms.ts";
+import {
+  partsOfTerms,
+  singlePointsOfTerms,
+  termsOf,
+  transitiveDependencies,
+} from "../../model/structure/terms.ts";
 
 function groupsIn({ instances }: Model, parts: Iterable<Part>): Set<number> {
   return new Set(
@@ -11,7 +16,7 @@ function groupsIn({ instances }: Model, parts: Iterable<Part>): Set<number> {
 
 /** Returns the groups that help to keep `service` up, also through its calls. */
 export function groupsServing(model: Model, service: number): Set<number> {
-  return groupsIn(model, partsUnder(model, { kind: "service", index: service }));
+  return groupsIn(model, transitiveDependencies(model, { kind: "service", index: service }));
 }
 
 /**

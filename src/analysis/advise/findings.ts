@@ -34,7 +34,7 @@ export interface ChangeSet extends JudgedDesign {
 }
 
 /** The sets of changes that meet every SLO: the cheapest one, and the one with the fewest changes. */
-export interface SloSets {
+export interface ChangeSetsMeetingSlos {
   readonly cheapest?: ChangeSet;
   readonly fewest?: ChangeSet;
   /** If no set suffices, the evaluation of the design that comes closest. */
@@ -63,7 +63,7 @@ export class SearchFindings {
    * the search's own evaluations.
    */
   readonly verdicts = new Map<SiteDesign, SloStatuses>();
-  sloSets: SloSets | undefined;
+  sloSets: ChangeSetsMeetingSlos | undefined;
   unreplicated: UnreplicatedWorkload[] | undefined;
   fewerHosts: HostReduction | undefined;
   /** The downtime that each event of a candidate's hazard adds, by the candidate's id. */
@@ -71,7 +71,7 @@ export class SearchFindings {
 
   /** Records a change that is not in the plan. One that stops work is harmful, whatever it seems to save. */
   record(change: MeasuredChange, status: ChangeStatus): void {
-    const judged = !change.saving.isBound && stopsWork(change) ? "harmful" : status;
+    const judged = !change.saving.isBound && blocksRolloutOrPlacement(change) ? "harmful" : status;
     this.others.set(change.candidate.id, { ...change, status: judged, afterSteps: this.plan.length });
   }
 
@@ -93,7 +93,7 @@ export class SearchFindings {
 }
 
 /** Returns whether a change blocks a rollout or a drain, or leaves a replica without a host. */
-export function stopsWork({ after }: AppliedChange): boolean {
+export function blocksRolloutOrPlacement({ after }: AppliedChange): boolean {
   return stoppedWork(after).length > 0;
 }
 

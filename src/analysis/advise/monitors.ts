@@ -13,7 +13,10 @@ export interface MonitoredDesign {
 }
 
 /** Returns `base` with a monitor for each of `groups`, or undefined if that exceeds a scenario's limits. */
-export function withMonitors(base: SiteDesign, groups: readonly SiteGroup[]): MonitoredDesign | undefined {
+export function withDowntimeMonitors(
+  base: SiteDesign,
+  groups: readonly SiteGroup[],
+): MonitoredDesign | undefined {
   const taken = base.model.services.map(({ name }) => name);
   const names = groups.map((_, i) => unusedName(`quorate-${i}-monitor`, taken));
   const services = groups.map(({ name, need, votes, instances }, i) => {

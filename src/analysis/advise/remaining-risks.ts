@@ -5,9 +5,9 @@ import { grouped } from "../../text/format/grouped.ts";
 import type { TargetServices } from "../designs/targets.ts";
 import type { RemainingRisk } from "./advice.ts";
 import type { AppliedChange } from "./candidates.ts";
-import { considerationFor, kindOfCause } from "./considerations.ts";
+import { kindOfCause, mitigationHintFor } from "./considerations.ts";
 import type { SiteDesign } from "./design.ts";
-import { type SearchFindings, stopsWork } from "./findings.ts";
+import { blocksRolloutOrPlacement, type SearchFindings } from "./findings.ts";
 import {
   isSameSinglePointGroup,
   type SinglePointGroup,
@@ -37,7 +37,7 @@ export function remainingRisksOf(
   const { now, advised, plan } = findings;
   if (now === undefined) return [];
   const others = [...findings.others.values()]
-    .filter((change) => !stopsWork(change))
+    .filter((change) => !blocksRolloutOrPlacement(change))
     .sort((a, b) => b.saving.weighted.estimate - a.saving.weighted.estimate);
   const [causes, left] = [now, advised ?? now].map((evaluation) => evaluation.causes(targets));
   const total = [...causes.values()].reduce((sum, seconds) => sum + seconds, 0);
@@ -57,7 +57,7 @@ export function remainingRisksOf(
           saving.weighted.lower > 0 &&
           saving.weighted.estimate >= SHARE.fixed * share * downtime,
       );
-      const consider = considerationFor(kindOfCause(baseline.model, cause));
+      const consider = mitigationHintFor(kindOfCause(baseline.model, cause));
       return {
         subjects: [cause],
         share,
@@ -82,7 +82,7 @@ export function remainingRisksOf(
       affects: [...new Set(alike.map(({ of }) => of))],
       depends_on_placement: alike.some(({ isCertain, points }) => !isCertain || points.length > 1),
       change: fixOf(alike[0]),
-      consider: considerationFor(alike[0].kind),
+      consider: mitigationHintFor(alike[0].kind),
     }),
   );
   return [...ofCauses, ...ofPoints];

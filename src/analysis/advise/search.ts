@@ -18,7 +18,7 @@ import { canRemoveSinglePoint } from "./remaining-risks.ts";
 import { SAVING_MIN, Screening } from "./screening.ts";
 import { singlePointsRemovedBy } from "./single-points.ts";
 import { searchSloSets } from "./slo-sets.ts";
-import { settleVerdicts } from "./verdicts.ts";
+import { recordFinalVerdicts } from "./verdicts.ts";
 
 export interface SearchOptions extends SearchControls {
   readonly seed: string;
@@ -47,7 +47,7 @@ export async function searchForAdvice(
     findings.fewerHosts = await searchFewerHosts(screening, findings.plan.at(-1)?.after ?? baseline);
     screening.meanwhile([...findings.others.values()].filter(canRemoveSinglePoint), singlePointsRemovedBy);
     await confirmFindings(screening, findings, seed);
-    await settleVerdicts(runner, screening, findings, seed);
+    await recordFinalVerdicts(runner, screening, findings, seed);
     runner.begin("Hazards");
     const { cheapest, fewest } = findings.sloSets ?? {};
     const shown = [

@@ -4,11 +4,11 @@ import { isOverBudget, type SloStatus, type SloStatuses, worstVerdict } from "..
 import { type AppliedChange, applyInOrder, type ChangeCandidate, effortRankOf } from "./candidates.ts";
 import type { SiteDesign } from "./design.ts";
 import {
+  blocksRolloutOrPlacement,
   type ChangeSet,
+  type ChangeSetsMeetingSlos,
   HELPFUL_STATUSES,
   type SearchFindings,
-  type SloSets,
-  stopsWork,
 } from "./findings.ts";
 import { addedCostOf } from "./savings.ts";
 import { RISKY_BUDGET_SHARE, type Screening } from "./screening.ts";
@@ -53,7 +53,7 @@ function isAtRisk(slo: SloStatus): boolean {
 export async function searchSloSets(
   screening: Screening,
   findings: SearchFindings,
-): Promise<SloSets | undefined> {
+): Promise<ChangeSetsMeetingSlos | undefined> {
   screening.begin("Meeting the SLOs", 0.63);
   const rough = await screening.sloStatusesOf(screening.baseline);
   if (rough.every(({ use }) => use < SAFE_USE)) return undefined;
@@ -236,7 +236,7 @@ class SetSearch {
   }
 
   async #judge(chain: Chain): Promise<"met" | "probable" | "missed"> {
-    if (chain.length === 0 || stopsWork(chain[chain.length - 1])) return "missed";
+    if (chain.length === 0 || blocksRolloutOrPlacement(chain[chain.length - 1])) return "missed";
     const sloStatuses = await this.#screening.sloStatusesOf(this.#designOf(chain), true);
     return worstVerdict(sloStatuses) === "met"
       ? "met"

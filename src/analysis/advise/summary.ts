@@ -4,7 +4,7 @@ import { scaleInterval } from "../../statistics/interval.ts";
 import { YEAR } from "../../text/units.ts";
 import { amountOf, dominantCauses, downtimeOf } from "../designs/figures.ts";
 import { sloStatusesOf, worstVerdict } from "../designs/slo-status.ts";
-import type { SearchHead } from "../designs/store.ts";
+import type { SearchMetadata } from "../designs/store.ts";
 import { type TargetServices, targetsOf } from "../designs/targets.ts";
 import type { Advice, AdvisedChange, AdvisedSaving, AdvisedSet } from "./advice.ts";
 import type { SiteDesign } from "./design.ts";
@@ -16,7 +16,7 @@ import { stoppedWork } from "./stopped-work.ts";
 import { unreplicatedWorkloadsIn } from "./unreplicated.ts";
 
 /** The fields of `Advice` that do not describe how the command ran. */
-export type AdviceBody = Omit<Advice, keyof SearchHead | "command">;
+export type AdviceBody = Omit<Advice, keyof SearchMetadata | "command">;
 
 export function summarizeAdvice(
   findings: SearchFindings,

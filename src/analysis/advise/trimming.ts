@@ -2,11 +2,11 @@
 
 import type { Evaluation } from "../designs/evaluation.ts";
 import { targetAndSloServices } from "../designs/targets.ts";
-import { withoutSubjects } from "./candidates.ts";
+import { changeExcludingTargets } from "./candidates.ts";
 import { type SiteGroup, siteOf } from "./catalog/site.ts";
 import { groupsServing } from "./dependents.ts";
-import { stopsWork } from "./findings.ts";
-import { withMonitors } from "./monitors.ts";
+import { blocksRolloutOrPlacement } from "./findings.ts";
+import { withDowntimeMonitors } from "./monitors.ts";
 import { isWorthwhile } from "./savings.ts";
 import type { MeasuredChange, Screening } from "./screening.ts";
 
@@ -70,7 +70,7 @@ async function ownGains(
   { candidate, before, after, saving: { replications } }: MeasuredChange,
   groups: readonly SiteGroup[],
 ): Promise<OwnGain[] | undefined> {
-  const [from, to] = [before, after].map((design) => withMonitors(design, groups));
+  const [from, to] = [before, after].map((design) => withDowntimeMonitors(design, groups));
   if (from === undefined || to === undefined) return undefined;
   const evaluations = await screening
     .layerFor(candidate)
@@ -116,8 +116,8 @@ async function equivalentWithout(
   whole: MeasuredChange,
   omitted: readonly string[],
 ): Promise<MeasuredChange | undefined> {
-  const smaller = omitted.length > 0 && withoutSubjects(whole, omitted);
-  if (!smaller || stopsWork(smaller)) return undefined;
+  const smaller = omitted.length > 0 && changeExcludingTargets(whole, omitted);
+  if (!smaller || blocksRolloutOrPlacement(smaller)) return undefined;
   const [part] = await screening.race([smaller]);
   if (!isWorthwhile(part.saving, screening.threshold)) return undefined;
   const replications = Math.min(part.saving.replications, whole.saving.replications);

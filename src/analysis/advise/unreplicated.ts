@@ -10,7 +10,7 @@ import { replicaObstacle } from "./catalog/kubernetes/workload-safety.ts";
 import { isRedundant, type SiteGroup, siteOf } from "./catalog/site.ts";
 import { groupsVitalTo } from "./dependents.ts";
 import type { SiteDesign } from "./design.ts";
-import { withMonitors } from "./monitors.ts";
+import { withDowntimeMonitors } from "./monitors.ts";
 import type { Screening } from "./screening.ts";
 
 /** The most workloads whose downtime is measured. */
@@ -54,7 +54,7 @@ export async function measureUnreplicated(
 ): Promise<UnreplicatedWorkload[]> {
   const withheld = withheldIn(baseline);
   const groups = withheld.slice(0, MEASURED_MAX).map(({ group }) => group);
-  const monitored = groups.length > 0 && withMonitors(baseline, groups);
+  const monitored = groups.length > 0 && withDowntimeMonitors(baseline, groups);
   if (!monitored) return withheld.map(({ entry }) => entry);
   const [evaluation] = await simulate(monitored.design);
   const downtimes = monitored.monitors.map((monitor) =>

@@ -16,7 +16,7 @@ import type { Screening } from "./screening.ts";
 const CLEAR_USE = { below: 0.7, above: 1.5 };
 
 /** Records the verdicts of the baseline and of the plan. Close cases are decided by a default run. */
-export async function settleVerdicts(
+export async function recordFinalVerdicts(
   runner: EvaluationRunner,
   { baseline, confidence }: Screening,
   findings: SearchFindings,

@@ -104,7 +104,7 @@ export async function backtest(model: Model, log: Log, options: BacktestOptions)
   return {
     period,
     histories: replications.length,
-    ...testObservation(observation, replications),
+    ...testLogAgainstSimulation(observation, replications),
     shortest,
     withPlanned,
     notes,
@@ -112,7 +112,7 @@ export async function backtest(model: Model, log: Log, options: BacktestOptions)
 }
 
 /** Tests each statistic of the observed log against its distribution over the simulated `replications`. */
-export function testObservation(observation: Observation, replications: readonly SimulatedLog[]) {
+export function testLogAgainstSimulation(observation: Observation, replications: readonly SimulatedLog[]) {
   const { subjects, outages, coversAll } = observation;
   const rows = [outages.flatMap(outageStatistics), ...replications.map(({ figures }) => figures)];
   const columns = subjects.flatMap(({ parts }, subject) => {

@@ -6,7 +6,7 @@ import type { Model } from "../../model/model.ts";
 import { type Progress, secondsSince } from "../../runner/pool/progress.ts";
 import { WorkerPool } from "../../runner/pool/worker-pool.ts";
 import type { Zone } from "../../scenario/logs/zones.ts";
-import { HALVES, parameterSampleOf } from "../../statistics/uncertainty/parameter-samples.ts";
+import { parameterSampleOf, SAMPLE_HALF_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { DAY } from "../../text/units.ts";
 import type { Observation } from "./observation.ts";
@@ -27,7 +27,7 @@ export interface BacktestRunOptions {
  * first batch determines how many batches reach this number.
  */
 const EVENT_BUDGET = 1e7;
-const REPLICATIONS_MAX = 20 * HALVES;
+const REPLICATIONS_MAX = 20 * SAMPLE_HALF_COUNT;
 
 /**
  * Returns the setup for worker threads, which makes them observe each replication with the same period,
@@ -78,9 +78,9 @@ export async function simulateBacktest(
     await Promise.all(tasks);
   };
   try {
-    await addUpTo(options.histories ?? HALVES);
+    await addUpTo(options.histories ?? SAMPLE_HALF_COUNT);
     const events = results.reduce((sum, result) => sum + result.events, 1);
-    const affordable = Math.min(REPLICATIONS_MAX, HALVES * Math.ceil(EVENT_BUDGET / events));
+    const affordable = Math.min(REPLICATIONS_MAX, SAMPLE_HALF_COUNT * Math.ceil(EVENT_BUDGET / events));
     await addUpTo(options.histories ?? affordable);
     return results;
   } finally {

@@ -13,7 +13,7 @@ import { REPLICATIONS } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import { InputDifferences } from "../study/design-inputs.ts";
 import { type GridParameter, gridOf } from "../study/grid.ts";
-import { GROUPS } from "../sweep/point-record.ts";
+import { REPLICATION_GROUPS } from "../sweep/point-record.ts";
 import { sweepRandom } from "../sweep/random.ts";
 import { SENSITIVITY_REPLICATIONS_MIN, type Sensitivity, sensitivityRow } from "../sweep/sensitivity.ts";
 
@@ -55,7 +55,10 @@ export async function gridEffects(runs: readonly GridRun[]): Promise<GridEffects
   const unitOf = manifests.some(({ unknowns }) => unknowns)
     ? parameterSampleOf
     : (replication: number) => replication;
-  const groups = Math.min(GROUPS, new Set(Array.from({ length: fewest }, (_, i) => unitOf(i))).size);
+  const groups = Math.min(
+    REPLICATION_GROUPS,
+    new Set(Array.from({ length: fewest }, (_, i) => unitOf(i))).size,
+  );
   const outputs: GroupMeans[][] = [];
   for (const { folder } of runs)
     outputs.push(await groupMeans(folder, services, groups, (replication) => unitOf(replication) % groups));

@@ -14,7 +14,7 @@ import { entryExists } from "../../storage/folder/entries.ts";
 import { createRunFolder } from "../../storage/folder/output.ts";
 import { occupiedMessage, storedCommand } from "../../storage/folder/stored-command.ts";
 import { ResultsError } from "../../storage/results-error.ts";
-import { REQUEST_FILE, UNFINISHED } from "../../storage/run-folder.ts";
+import { REQUEST_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
 import { formatCount } from "../../text/format/format.ts";
 
 /** One scenario of a batch. */
@@ -40,7 +40,7 @@ export function prepareFolders(batch: string, members: readonly BatchMember[], i
     if (command === undefined) continue;
     if (command !== "run") throw new ResultsError(occupiedMessage(folder, command));
     const request = requestFor(member);
-    if (entryExists(join(folder, UNFINISHED))) staleCheckpointKeys(folder, request, isShard);
+    if (entryExists(join(folder, UNFINISHED_FOLDER))) staleCheckpointKeys(folder, request, isShard);
     const earlier = member.options.resumes ? earlierResultIn(folder) : undefined;
     if (earlier === undefined || typeof request.replications !== "number") continue;
     const limit = Math.max(request.replications, largest?.replications ?? 0);
@@ -57,7 +57,7 @@ export function prepareFolders(batch: string, members: readonly BatchMember[], i
 /** Returns whether the folder of `member` already holds the complete result that the batch requests. */
 export function isFinished(batch: string, member: BatchMember): boolean {
   const folder = join(batch, member.folder);
-  if (entryExists(join(folder, UNFINISHED, REQUEST_FILE))) return false;
+  if (entryExists(join(folder, UNFINISHED_FOLDER, REQUEST_FILE))) return false;
   const earlier = earlierResultIn(folder);
   const identity = (request: Request): string =>
     JSON.stringify([checkpointKeyOf(request), request.confidence, request.replications]);

@@ -10,7 +10,7 @@ import { BATCH_MEMBER_FOLDER, variantFolder } from "../../storage/folder/variant
 import { PROVENANCE, readableProvenance } from "../../storage/provenance.ts";
 import { readJson } from "../../storage/read-json.ts";
 import { damagedFileError, ResultsError } from "../../storage/results-error.ts";
-import { REQUEST_FILE, SOURCE_FILE, UNFINISHED } from "../../storage/run-folder.ts";
+import { REQUEST_FILE, SOURCE_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
 
 const BATCH_REQUEST = PROVENANCE.extend({
   command: z.literal("batch"),
@@ -35,11 +35,11 @@ export type ResumableBatch = Pick<BatchRequest, "runs" | "extends">;
  * Returns the batch to resume in `folder`, or undefined if the folder holds another result or none. A folder
  * of separate runs, as release 0.2.0 wrote it, counts as a batch. Throws a ResultsError if it is damaged.
  */
-export function batchIn(folder: string): ResumableBatch | undefined {
+export function resumableBatchIn(folder: string): ResumableBatch | undefined {
   const command = storedCommand(folder);
   if (command === undefined) return separateRunsIn(folder);
   if (command !== "batch") return undefined;
-  const unfinished = join(folder, UNFINISHED, REQUEST_FILE);
+  const unfinished = join(folder, UNFINISHED_FOLDER, REQUEST_FILE);
   const isUnfinished = entryExists(unfinished);
   const path = isUnfinished ? unfinished : verifiedPath(folder, REQUEST_FILE);
   const stored = isUnfinished ? readWithChecksum(path, BATCH_REQUEST) : readJson(path, BATCH_REQUEST);

@@ -20,7 +20,7 @@ import { UsageError } from "../../usage-error.ts";
 import { type Coverage, mapLogToModel } from "../backtest/observation.ts";
 import { EvaluationRunner, type SearchControls } from "../designs/evaluation-runner.ts";
 import { DesignPool } from "../designs/pool.ts";
-import { correctionFrom } from "./correction.ts";
+import { scalingCorrectionFrom } from "./correction.ts";
 import { expectedLog, type LogEvidence, logContradictsExpectation } from "./expectation.ts";
 import { FACTOR_MAX, fitFactors } from "./fitting.ts";
 import { type LoggedYear, logEvidenceOf, loggedYear, plannedWorkIn } from "./logged-outages.ts";
@@ -180,7 +180,7 @@ function assess(
 ): Omit<CalibratedService, "name" | "log"> {
   const incidents = longestOfSimultaneousOutages(sample.filter(({ service }) => services.includes(service)));
   const own = sample.filter(({ service }) => service === services[0]);
-  const corrections = runs.map((run) => correctionFrom(run, services, incidents, evidence));
+  const corrections = runs.map((run) => scalingCorrectionFrom(run, services, incidents, evidence));
   const [before, after] = runs.map((run, i) => predictYear(run, services[0], own, evidence, corrections[i]));
   const { rates, times } = factorsAt(runs[1].ranges, 0.5);
   const simulated = expectedLog(incidents, evidence, times, corrections[1])(rates);

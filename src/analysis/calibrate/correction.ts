@@ -6,10 +6,10 @@
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { exp, log } from "../../statistics/numerics/elementary.ts";
 import {
-  asRecorded,
   expectedLog,
   LOG_VARIANCE_MIN,
   type LogResolution,
+  outageAsLogged,
   type ScalingCorrection,
 } from "./expectation.ts";
 import { durationAt, longestOfSimultaneousOutages, type ScalableOutage } from "./outage-sample.ts";
@@ -44,7 +44,7 @@ const REACH = 3;
  * Returns the correction that makes the scaled `incidents` match the simulation `run`, or undefined if they
  * already agree. `incidents` is the sample of outages of the same `services`.
  */
-export function correctionFrom(
+export function scalingCorrectionFrom(
   run: PlainRun,
   services: readonly number[],
   incidents: readonly ScalableOutage[],
@@ -67,7 +67,7 @@ export function correctionFrom(
     for (const outage of longestOfSimultaneousOutages(
       outages.filter(({ service, isPlanned }) => !isPlanned && services.includes(service)),
     )) {
-      const { chance, duration } = asRecorded(durationAt(outage, 1), resolution);
+      const { chance, duration } = outageAsLogged(durationAt(outage, 1), resolution);
       count += chance;
       total += chance * duration;
     }

@@ -47,7 +47,7 @@ export type ScalingCorrection = (factors: SiteFactors) => {
 export const LOG_VARIANCE_MIN = 0.05;
 
 /** Returns the chance that a log records an outage of `seconds`, and the duration that it then shows. */
-export function asRecorded(
+export function outageAsLogged(
   seconds: number,
   { shortest, step = 0 }: LogResolution,
 ): { chance: number; duration: number } {
@@ -67,7 +67,7 @@ export function expectedLog(
 ): (rates: number) => ExpectedLog {
   const byOrder: number[][] = [];
   for (const outage of sample) {
-    const { chance, duration } = asRecorded(durationAt(outage, times), resolution);
+    const { chance, duration } = outageAsLogged(durationAt(outage, times), resolution);
     if (chance === 0) continue;
     byOrder[outage.order] ??= noSums();
     addDuration(byOrder[outage.order], duration, chance * outage.frequency);

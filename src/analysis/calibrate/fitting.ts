@@ -1,7 +1,7 @@
 /** Fits the site factors to a log, simulates the result, and corrects the factors if the two disagree. */
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { log } from "../../statistics/numerics/elementary.ts";
-import { correctionFrom } from "./correction.ts";
+import { scalingCorrectionFrom } from "./correction.ts";
 import type { LogEvidence } from "./expectation.ts";
 import type { ScalableOutage } from "./outage-sample.ts";
 import type { PlainRun, PlainRuns } from "./plain-runs.ts";
@@ -35,7 +35,8 @@ export async function fitFactors(
     // Scaling overestimates the factor if components wear out, so even a factor above the limit is capped and
     // simulated before it is rejected.
     const run = await runs.run({ rates: writable(ranges.rates), times: writable(ranges.times) });
-    const correction = corrections < CORRECTIONS_MAX && correctionFrom(run, services, incidents, evidence);
+    const correction =
+      corrections < CORRECTIONS_MAX && scalingCorrectionFrom(run, services, incidents, evidence);
     const next = correction ? posteriorFactors(incidents, evidence, correction) : ranges;
     if (!hasMoved(ranges, next))
       return Math.max(excessOf(ranges.rates), excessOf(ranges.times)) > 1 ? undefined : { run, corrections };

@@ -3,8 +3,8 @@ import { groupOutagesIntoFailures, type OutageSpan } from "../../scenario/logs/s
 import { DAY, YEAR } from "../../text/units.ts";
 import { exposureOf } from "../backtest/backtest.ts";
 import type { Observation } from "../backtest/observation.ts";
-import { asRecorded, durationShapeOf, type LogEvidence, type LogResolution } from "./expectation.ts";
-import { durationAt, firstAbove, longestOfSimultaneousOutages } from "./outage-sample.ts";
+import { durationShapeOf, type LogEvidence, type LogResolution, outageAsLogged } from "./expectation.ts";
+import { durationAt, firstIndexAbove, longestOfSimultaneousOutages } from "./outage-sample.ts";
 import type { PlainRun } from "./plain-runs.ts";
 
 /** A service that the log covers, or a set of identical ones. `subject` is its index in the observation. */
@@ -71,7 +71,7 @@ export function plannedWorkIn(
       services.includes(outage.service) ? { ...outage, incident: String(outage.replication) } : [],
     );
     const recorded = longestOfSimultaneousOutages(own)
-      .map((outage) => asRecorded(durationAt(outage, 1), resolution))
+      .map((outage) => outageAsLogged(durationAt(outage, 1), resolution))
       .sort((a, b) => a.duration - b.duration);
     let total = 0;
     const cumulative = recorded.map(({ chance }) => (total += chance));
@@ -80,7 +80,7 @@ export function plannedWorkIn(
     );
     const wanted = Array.from(
       { length: count },
-      (_, i) => recorded[firstAbove(cumulative, (total * (i + 0.5)) / count)].duration,
+      (_, i) => recorded[firstIndexAbove(cumulative, (total * (i + 0.5)) / count)].duration,
     );
     const logged = groupOutagesIntoFailures(observation.outages[subject]).map((incident) => ({
       incident,
@@ -115,7 +115,7 @@ function takeNearest<T extends { readonly seconds: number }>(
   const durations = sorted.map(({ seconds }) => seconds);
   return wanted.flatMap((seconds) => {
     const ratioAt = (i: number): number => Math.max(durations[i] / seconds, seconds / durations[i]);
-    const above = firstAbove(durations, seconds);
+    const above = firstIndexAbove(durations, seconds);
     const nearest = ratioAt(above - 1) < ratioAt(above) ? above - 1 : above;
     if (!(ratioAt(nearest) <= factor)) return [];
     durations.splice(nearest, 1);

@@ -2,7 +2,7 @@ import { repairWaitSeconds } from "../../metrics/accumulators/assumed-downtime.t
 import { isOfOutage } from "../../metrics/accumulators/run-accumulator.ts";
 import { softwareCauses } from "../../model/causes/infrastructure.ts";
 import type { Model } from "../../model/model.ts";
-import { engineCause } from "../../model/parts.ts";
+import { builtInCauseIndex } from "../../model/parts.ts";
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { groupOutagesIntoFailures } from "../../scenario/logs/statistics.ts";
 import { exp, log } from "../../statistics/numerics/elementary.ts";
@@ -87,7 +87,7 @@ export function outagesOf(batches: readonly ColumnBatch[], model: Model): Scalab
   const { rows, columns } = rowsOf(batches, OUTAGES);
   const chains = rowsOf(batches, CHAINS);
   const software = softwareCauses(model);
-  const planned = [engineCause(model, "maintenance"), engineCause(model, "rollout")];
+  const planned = [builtInCauseIndex(model, "maintenance"), builtInCauseIndex(model, "rollout")];
   let chain = 0;
   return Array.from({ length: rows }, (_, row) => {
     const failures = new Set<number>();
@@ -126,7 +126,7 @@ export function longestOfSimultaneousOutages(sample: readonly ScalableOutage[]):
 }
 
 /** Returns the position of the first number above `value`, or else the last position. */
-export function firstAbove(sorted: readonly number[], value: number): number {
+export function firstIndexAbove(sorted: readonly number[], value: number): number {
   let [low, high] = [0, sorted.length - 1];
   while (low < high) {
     const middle = (low + high) >>> 1;

@@ -21,13 +21,13 @@ import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertain
 import { grouped } from "../../text/format/grouped.ts";
 import { YEAR } from "../../text/units.ts";
 import {
-  asRecorded,
   durationShapeOf,
   expectedLog,
   type LogResolution,
+  outageAsLogged,
   type ScalingCorrection,
 } from "./expectation.ts";
-import { durationAt, firstAbove, frequencyFactor, type ScalableOutage } from "./outage-sample.ts";
+import { durationAt, firstIndexAbove, frequencyFactor, type ScalableOutage } from "./outage-sample.ts";
 import type { PlainRun } from "./plain-runs.ts";
 import { type FactorRange, factorAt } from "./posterior.ts";
 
@@ -94,7 +94,7 @@ export function resampledPeriods(
         arrival < expected;
         arrival += gap()
       ) {
-        const outage = outages[firstAbove(cumulative, total * uniform())];
+        const outage = outages[firstIndexAbove(cumulative, total * uniform())];
         // An outage keeps its time of the week, because an SLO may count only some hours.
         const start = (WEEK * Math.floor((uniform() * seconds) / WEEK) + (outage.start % WEEK)) % seconds;
         drawn.push({
@@ -195,7 +195,7 @@ export function predictYear(
   const met = estimateService(service, periods, mean, 0.95).metrics.chance_of_meeting_objective;
   const counted = own
     .filter(({ isPlanned }) => isSufficient || isPlanned)
-    .reduce((sum, outage) => sum + asRecorded(durationAt(outage, 1), resolution).chance, 0);
+    .reduce((sum, outage) => sum + outageAsLogged(durationAt(outage, 1), resolution).chance, 0);
   const scaled = (isSufficient ? [] : run.factors).reduce(
     (sum, { rates, times }) => sum + expectedLog(sample, resolution, times, correction)(rates).frequency,
     0,

@@ -13,7 +13,7 @@ import {
   NO_MARGINS,
   widenedByMargins,
 } from "../../metrics/definitions/service/lasting-margins.ts";
-import { markedAsUnseen } from "../../metrics/definitions/service/unseen-failures.ts";
+import { markWidenedForUnseenFailures } from "../../metrics/definitions/service/unseen-failures.ts";
 import { PlausibleOrder } from "../../metrics/estimates/plausible-order.ts";
 import { identicalServiceSets } from "../../metrics/estimates/sets.ts";
 import type { Model } from "../../model/model.ts";
@@ -35,7 +35,12 @@ import {
   hasSoftwareDowntime,
   windowBreaches,
 } from "./compared-metrics.ts";
-import { type UnseenAmounts, unseenAmounts, unseenCosts, unseenMargins } from "./unseen-differences.ts";
+import {
+  type UnseenFailureBounds,
+  unseenFailureBounds,
+  unseenFailureCostBounds,
+  unseenFailureMargins,
+} from "./unseen-differences.ts";
 import { type VariantChanges, variantChanges } from "./variant-changes.ts";
 
 /** The difference in one service metric: its value in `variant` minus its value in the variant `than`. */
@@ -53,7 +58,7 @@ interface VariantSample {
   readonly values: Float64Array;
   readonly fixed?: number;
   readonly margins?: LastingMargins;
-  readonly unseen?: UnseenAmounts;
+  readonly unseen?: UnseenFailureBounds;
 }
 
 /**
@@ -165,7 +170,9 @@ function serviceDifferences(
       variant: run.model.name,
       values: COMPARED_SERVICE_METRICS[metric].rates(run, index),
       margins: lastingMargins(run.services[index], COMPARED_SERVICE_METRICS[metric].quantity),
-      unseen: unseenAmounts(run, index, (failure) => COMPARED_SERVICE_METRICS[metric].unseen(failure, run)),
+      unseen: unseenFailureBounds(run, index, (failure) =>
+        COMPARED_SERVICE_METRICS[metric].unseen(failure, run),
+      ),
     }));
   const pairs = (metric: ComparedMetric, samples = samplesOf(metric)): Difference[] =>
     pairsOf(
@@ -186,7 +193,7 @@ function serviceDifferences(
   const breaches = found.flatMap(({ run, index }) => {
     const windows = windowBreaches(run, index);
     const margins = lastingMargins(run.services[index], "breaches");
-    const unseen = unseenAmounts(run, index, ({ outages }) => outages);
+    const unseen = unseenFailureBounds(run, index, ({ outages }) => outages);
     return windows === undefined ? [] : { variant: run.model.name, ...windows, margins, unseen };
   });
   const hasSameSlo =
@@ -250,7 +257,7 @@ function totalCostDifferences(
     const { name: variant, cost } = run.model;
     if (cost === undefined || cost.downtime.length === 0) return [];
     const values = costsPerSecond(run.services, cost.downtime);
-    return { variant, cost, values, fixed: costTotals(cost).least, unseen: unseenCosts(run) };
+    return { variant, cost, values, fixed: costTotals(cost).least, unseen: unseenFailureCostBounds(run) };
   });
   if (priced.length === 0) return [];
   const { currency: unit, period: over } = priced[0].cost;
@@ -284,9 +291,15 @@ function pairsOf(
       const [subtracted, added] = [earlier, later].map(({ margins = NO_MARGINS }) => margins);
       const lasting = { below: added.below + subtracted.above, above: added.above + subtracted.below };
       const sampled = uncertainty.fromHalves(paired.difference, meansByParameterSampleHalf(differences));
-      const unseen = unseenMargins(sampled, earlier.unseen, later.unseen);
+      const unseen = unseenFailureMargins(sampled, earlier.unseen, later.unseen);
       const withLasting = widenedByMargins(sampled, lasting, Infinity, -Infinity);
-      const difference = widenedByMargins(withLasting, unseen, Infinity, -Infinity, markedAsUnseen);
+      const difference = widenedByMargins(
+        withLasting,
+        unseen,
+        Infinity,
+        -Infinity,
+        markWidenedForUnseenFailures,
+      );
       const fixedDifference = (later.fixed ?? 0) - (earlier.fixed ?? 0);
       const [estimate, lower, upper] = [difference.estimate, difference.lower, difference.upper].map(
         (value) => value * over + fixedDifference,

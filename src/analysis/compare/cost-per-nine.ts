@@ -6,7 +6,7 @@ import type { Result } from "../../metrics/estimates/result.ts";
 import type { Interval } from "../../statistics/interval.ts";
 
 /** The cost of a scenario, excluding optional items, and the availability of one of its services in nines. */
-export interface Priced {
+export interface CostAndNines {
   readonly cost: number;
   readonly nines: Interval;
 }
@@ -62,7 +62,7 @@ function pricedService({ run: { cost }, services }: Pick<Result, "run" | "servic
  * intervals do. If no outage was observed, the number of nines is unknown, and there is only a bound and no
  * estimate.
  */
-export function costPerNine(scenario: Priced, base: Priced): CostPerNine {
+export function costPerNine(scenario: CostAndNines, base: CostAndNines): CostPerNine {
   if (scenario === base) return { kind: "cheapest" };
   if (scenario.nines.upper < base.nines.lower) return { kind: "fewer" };
   if (!(scenario.nines.lower > base.nines.upper)) return { kind: "no difference" };

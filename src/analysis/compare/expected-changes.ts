@@ -6,7 +6,10 @@ import { widenedByMargins } from "../../metrics/definitions/service/lasting-marg
 import type { Model } from "../../model/model.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { pairedDifference } from "../../statistics/paired-difference.ts";
-import { HALVES, meansByParameterSampleHalf } from "../../statistics/uncertainty/parameter-samples.ts";
+import {
+  meansByParameterSampleHalf,
+  SAMPLE_HALF_COUNT,
+} from "../../statistics/uncertainty/parameter-samples.ts";
 import { sampleMeansOf } from "../../statistics/uncertainty/shrunken-means.ts";
 import { formatRoughValue, TIME } from "../../text/format/rough.ts";
 import { ALL_SERVICES, type Difference, pairingOf, verdictOf } from "./comparison.ts";
@@ -31,7 +34,7 @@ export function expectedChanges(differences: readonly Difference[], models: read
     // Sampling the parameters adds error of its own if a renamed parameter gives the versions different
     // samples, or if the run is too short to use every sample.
     const sampling =
-      uncertainty.isNone || values.length < 2 || (hasSameSamples && values.length >= HALVES)
+      uncertainty.isNone || values.length < 2 || (hasSameSamples && values.length >= SAMPLE_HALF_COUNT)
         ? uncertainty.samplingError(meanOf(values), values)
         : meanOf(sampleMeansOf(meansByParameterSampleHalf(values)).means);
     const interval = widenedByMargins(sampling, margins, Infinity, -Infinity);

@@ -5,7 +5,7 @@
 import type { RunAccumulator } from "../../metrics/accumulators/run-accumulator.ts";
 import type { LastingMargins } from "../../metrics/definitions/service/lasting-margins.ts";
 import {
-  isMaterial,
+  isSignificantAddition,
   type UnseenFailure,
   unseenFailures,
 } from "../../metrics/definitions/service/unseen-failures.ts";
@@ -15,24 +15,24 @@ import type { Interval } from "../../statistics/interval.ts";
  * The most that each unseen failure could add to a metric, keyed by the name of its cause so that it can be
  * matched across variants.
  */
-export type UnseenAmounts = ReadonlyMap<string, number>;
+export type UnseenFailureBounds = ReadonlyMap<string, number>;
 
 /** Returns what each unseen failure of the service with the index `service` could add to a metric. */
-export function unseenAmounts(
+export function unseenFailureBounds(
   { model, services }: RunAccumulator,
   service: number,
   amountOf: (failure: UnseenFailure) => number,
-): UnseenAmounts {
+): UnseenFailureBounds {
   return new Map(
     unseenFailures(services[service]).map((failure) => [model.causes[failure.cause], amountOf(failure)]),
   );
 }
 
 /** Returns what each unseen failure could add to the cost of downtime per second. */
-export function unseenCosts(run: RunAccumulator): UnseenAmounts {
+export function unseenFailureCostBounds(run: RunAccumulator): UnseenFailureBounds {
   const costs = new Map<string, number>();
   for (const { service, perSecond } of run.model.cost?.downtime ?? [])
-    for (const [cause, cost] of unseenAmounts(run, service, ({ share }) => share * perSecond))
+    for (const [cause, cost] of unseenFailureBounds(run, service, ({ share }) => share * perSecond))
       costs.set(cause, cost + (costs.get(cause) ?? 0));
   return costs;
 }
@@ -41,18 +41,18 @@ export function unseenCosts(run: RunAccumulator): UnseenAmounts {
  * Returns how far unseen failures could move the difference `later` minus `earlier` in each direction. A
  * failure that harms both variants equally has no effect.
  */
-export function unseenMargins(
+export function unseenFailureMargins(
   { estimate, lower, upper }: Interval,
-  earlier: UnseenAmounts = new Map(),
-  later: UnseenAmounts = new Map(),
+  earlier: UnseenFailureBounds = new Map(),
+  later: UnseenFailureBounds = new Map(),
 ): LastingMargins {
   const [below, above] = [excessOf(earlier, later), excessOf(later, earlier)];
   return {
-    below: isMaterial(below, estimate, estimate - lower) ? below : 0,
-    above: isMaterial(above, estimate, upper - estimate) ? above : 0,
+    below: isSignificantAddition(below, estimate, estimate - lower) ? below : 0,
+    above: isSignificantAddition(above, estimate, upper - estimate) ? above : 0,
   };
 }
 
-function excessOf(own: UnseenAmounts, other: UnseenAmounts): number {
+function excessOf(own: UnseenFailureBounds, other: UnseenFailureBounds): number {
   return [...own].reduce((sum, [cause, amount]) => sum + Math.max(0, amount - (other.get(cause) ?? 0)), 0);
 }

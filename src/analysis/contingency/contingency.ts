@@ -29,11 +29,11 @@ import { RECOVERIES } from "../../tables/schemas/recoveries.ts";
 import { CONTINGENCIES } from "../../tables/tables.ts";
 import { diagnosticsField } from "../../warnings/warning.ts";
 import { equivalenceClasses } from "./equivalent-hosts.ts";
-import { PooledSets, placementsBySize } from "./placements.ts";
+import { PooledFailureSets, placementsBySize } from "./placements.ts";
 import { ContingencyError, ContingencyPool } from "./pool.ts";
 import { type Contingency, ContingencyRecord, type ServiceContingencies } from "./record.ts";
 import { type RecoveryTable, recoveryTable } from "./recoveries.ts";
-import { countSets, setsOf } from "./sets.ts";
+import { countSets, failureCombinations } from "./sets.ts";
 
 /**
  * The maximum number of failure sets to simulate. The limit exists because their results are kept in memory.
@@ -151,7 +151,7 @@ async function tryWith(
   const placements = placementsBySize(model, candidates.length, size, apart > 0);
   const classes = placements && equivalenceClasses(scripted);
   const [pooled, pooledDegradations] = [0, 1].map(
-    () => classes && new PooledSets(classes, services.length, apart > 0),
+    () => classes && new PooledFailureSets(classes, services.length, apart > 0),
   );
   let finished = 0;
   let events = 0;
@@ -236,7 +236,7 @@ function tasks(
 ): () => ContingencyTask | undefined {
   let size = 0;
   let left = asked;
-  let sets = setsOf(candidates, 0, inSequence);
+  let sets = failureCombinations(candidates, 0, inSequence);
   return () => {
     while (size <= maxSize) {
       const chunk: number[] = [];
@@ -247,7 +247,7 @@ function tasks(
         if (++count === wanted) break;
       }
       const of = size;
-      if (count < wanted) sets = setsOf(candidates, ++size, inSequence);
+      if (count < wanted) sets = failureCombinations(candidates, ++size, inSequence);
       if (count === 0) continue;
       left -= of === 0 ? 0 : count;
       return { size: of, sets: Int32Array.from(chunk) };

@@ -17,7 +17,7 @@ export interface KOutOfN {
  * A compact description of several sets of failed components, such as "any 2 of these 3 hosts and any 1 of
  * these 2 switches". Each entry of `picks` is one such choice, and `sets` lists all resulting combinations.
  */
-export interface SetGroup<Set> {
+export interface FailureSetPattern<Set> {
   readonly picks: readonly KOutOfN[];
   readonly sets: readonly Set[];
 }
@@ -38,7 +38,7 @@ export function groupSets<Set extends PartSet>(
   sets: readonly Set[],
   familyOf: (part: number) => string,
   count: number,
-): SetGroup<Set>[] {
+): FailureSetPattern<Set>[] {
   const classOf = interchangeable(sets, familyOf, count);
   const members = new Map<number, number[]>();
   for (const [part, representative] of classOf) {

@@ -64,7 +64,7 @@ interface PooledEffect {
  * 2 % of placements, a sample of placements reveals this for only some pairs, although it is true of all
  * equivalent pairs.
  */
-export class PooledSets {
+export class PooledFailureSets {
   readonly #classOf: readonly number[];
   readonly #services: number;
   readonly #inSequence: boolean;

@@ -6,7 +6,7 @@ import {
   UNAFFECTED,
 } from "../../../workers/contingency-task.ts";
 import type { Candidate } from "../../model/injection/contingency.ts";
-import { groupSets, type SetGroup } from "./groups.ts";
+import { type FailureSetPattern, groupSets } from "./groups.ts";
 import { failureSetKey, properSubsets } from "./sets.ts";
 
 /** A set of failures that causes a temporary or sustained outage of a service. */
@@ -47,9 +47,9 @@ export interface ServiceContingencies {
   readonly needsNoFailure: boolean;
   readonly counts: readonly SizeCounts[];
   /** The minimal failure sets that cause a sustained outage, ordered by size. */
-  readonly losing: readonly SetGroup<WorstCase>[];
+  readonly losing: readonly FailureSetPattern<WorstCase>[];
   /** The minimal failure sets that cause only a temporary outage, ordered by size. */
-  readonly interrupting: readonly SetGroup<WorstCase>[];
+  readonly interrupting: readonly FailureSetPattern<WorstCase>[];
 }
 
 /**
@@ -170,7 +170,7 @@ export class ContingencyRecord {
    * that test, so they must also match in type, such as hosts of one cluster. Sets that have their effect
    * in every placement are grouped separately, and come first.
    */
-  #groups(sets: readonly WorstCase[]): SetGroup<WorstCase>[] {
+  #groups(sets: readonly WorstCase[]): FailureSetPattern<WorstCase>[] {
     const sizes = [...new Set(sets.map(({ parts }) => parts.length))].sort((a, b) => a - b);
     return sizes.flatMap((size) =>
       [true, false].flatMap((isCertain) =>

@@ -4,7 +4,11 @@
  * Yields all combinations of `size` out of `count` components in lexicographic order. With `inSequence`, it
  * yields every permutation of each combination.
  */
-export function* setsOf(count: number, size: number, inSequence: boolean): Generator<readonly number[]> {
+export function* failureCombinations(
+  count: number,
+  size: number,
+  inSequence: boolean,
+): Generator<readonly number[]> {
   const chosen: number[] = [];
   function* extend(): Generator<readonly number[]> {
     if (chosen.length === size) {

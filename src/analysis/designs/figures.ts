@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { shareOfTime } from "../../metrics/definitions/estimators.ts";
 import { SCENARIO, WARNING } from "../../metrics/estimates/manifest.ts";
-import { orderHolds, PlausibleOrder } from "../../metrics/estimates/plausible-order.ts";
+import { isOrderRobust, PlausibleOrder } from "../../metrics/estimates/plausible-order.ts";
 import { sampledSiteErrors } from "../../scenario/uncertainty/assumed-errors.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { pairedDifference } from "../../statistics/paired-difference.ts";
@@ -14,13 +14,13 @@ import { isOverBudget, sloStatusesOf } from "./slo-status.ts";
 import type { TargetServices } from "./targets.ts";
 
 /** An estimate with its interval. A bound is null if no replication shows a difference. */
-export const AMOUNT = z.object({
+export const AMOUNT_SCHEMA = z.object({
   estimate: z.number(),
   lower: z.number().nullable(),
   upper: z.number().nullable(),
 });
 
-export type StoredAmount = z.infer<typeof AMOUNT>;
+export type StoredAmount = z.infer<typeof AMOUNT_SCHEMA>;
 
 export const DOMINANT_CAUSE = z.object({ service: z.string(), cause: z.string(), share: z.number() });
 
@@ -132,5 +132,5 @@ export function isAlwaysBetter(
   confidence: number,
 ): boolean | undefined {
   const chance = new PlausibleOrder(sampledSiteErrors).chance(better, worse);
-  return Number.isNaN(chance) ? undefined : orderHolds(chance, confidence);
+  return Number.isNaN(chance) ? undefined : isOrderRobust(chance, confidence);
 }

@@ -40,7 +40,7 @@ export interface SearchOutcome<T> {
   };
 }
 
-export type SearchHead = z.infer<z.ZodObject<typeof SEARCH_FIELDS>>;
+export type SearchMetadata = z.infer<z.ZodObject<typeof SEARCH_FIELDS>>;
 
 /**
  * Locks the results folder, runs `search` on a new pool, and stores its findings. A search is deterministic,
@@ -59,9 +59,9 @@ export async function runSearch<Command extends "advise" | "size", T>(
   } & Pick<Request, "size" | "real_names">,
   request: SearchRequest,
   search: (pool: DesignPool) => Promise<SearchOutcome<T>>,
-): Promise<SearchHead & T & { command: Command }> {
+): Promise<SearchMetadata & T & { command: Command }> {
   const { seed, confidence, version, signal, folder } = request;
-  const run = async (job?: Job): Promise<SearchHead & T & { command: Command }> => {
+  const run = async (job?: Job): Promise<SearchMetadata & T & { command: Command }> => {
     const start = performance.now();
     const pool = new DesignPool(request, job);
     const { body, stored } = await search(pool).finally(() => pool.close());

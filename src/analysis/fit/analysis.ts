@@ -114,7 +114,7 @@ const FEW_DISTINCT = 0.5;
 const SIMULATIONS = 999;
 
 /** Fits and tests every distribution family on the `observed` durations, and recommends one. */
-export function analyze(observed: ObservedTimes, options: AnalysisOptions): Analysis {
+export function fitAndRecommend(observed: ObservedTimes, options: AnalysisOptions): Analysis {
   const { data, notes } = prepareData(observed);
   if (data === undefined) {
     const verdict: FitVerdict =
@@ -137,7 +137,7 @@ export function analyze(observed: ObservedTimes, options: AnalysisOptions): Anal
     data,
     fits: tested,
     failed,
-    verdict: verdictOn(data, tested),
+    verdict: chooseRecommendedFit(data, tested),
     meanBound: undefined,
     notes,
   };
@@ -194,7 +194,7 @@ function meanBound(data: Lifetimes, confidence: number): Interval {
 /**
  * Chooses the fit to recommend. `fits` must be sorted by increasing AIC, and `data` must contain a failure.
  */
-export function verdictOn(data: Lifetimes, fits: readonly TestedFit[]): FitVerdict {
+export function chooseRecommendedFit(data: Lifetimes, fits: readonly TestedFit[]): FitVerdict {
   if (!hasBoundedLikelihood(data) && data.ended.length > 1)
     return { kind: "all-equal", value: data.ended[0] };
   const exponential = fits.find(({ family }) => family.parameters === 1) as TestedFit;

@@ -17,7 +17,7 @@ import { nearest, suggestion } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /** The filters specified on the command line of `quorate replay`. Times are in seconds. */
-export interface Query {
+export interface ReplayQuery {
   readonly service?: string;
   readonly incident?: number;
   readonly part?: string;
@@ -37,7 +37,7 @@ export interface ReplaySelection {
    * The user's event filters. When replaying a branch (a copy of the simulation with an extra failure
    * injected), they default to the branch's time span unless the user gave a time or incident.
    */
-  readonly query: Query;
+  readonly query: ReplayQuery;
   readonly samplePath: SamplePath;
   readonly overview: ReplayOverview;
   /** The outages that match the query. Empty if the query names a component. */
@@ -89,7 +89,7 @@ export function select(
   model: Model,
   samplePath: SamplePath,
   overview: ReplayOverview,
-  requested: Query,
+  requested: ReplayQuery,
   limits: IncidentLimits,
 ): ReplaySelection {
   const query = withinBranch(requested, samplePath);
@@ -119,7 +119,7 @@ export function select(
   return { query, samplePath, overview, outages, events, byIncident, omittedIncidents, omittedDelays, cutAt };
 }
 
-function withinBranch(query: Query, { branch }: SamplePath): Query {
+function withinBranch(query: ReplayQuery, { branch }: SamplePath): ReplayQuery {
   const { from, to, incident } = query;
   if (branch === undefined || from !== undefined || to !== undefined || incident !== undefined) return query;
   return { ...query, from: branch.branchPoints[0].time, to: branch.end };
@@ -141,7 +141,7 @@ function matchingParts(model: Model, name: string): string[] {
   throw new UsageError(`there is no component ${JSON.stringify(name)}; ${hint}`);
 }
 
-function checkIncident({ incidents }: ReplayOverview, { incident }: Query): void {
+function checkIncident({ incidents }: ReplayOverview, { incident }: ReplayQuery): void {
   if (incident === undefined || incident < incidents.length) return;
   const hint =
     incidents.length === 0 ? "it has no incidents" : `specify a number from 0 to ${incidents.length - 1}`;
@@ -154,7 +154,7 @@ export function checkService(model: Model, service: string): void {
   throw new UsageError(`there is no service ${JSON.stringify(service)}; ${suggestion(service, names)}`);
 }
 
-function matchingOutages(model: Model, { outages }: ReplayOverview, query: Query): ReplayedOutage[] {
+function matchingOutages(model: Model, { outages }: ReplayOverview, query: ReplayQuery): ReplayedOutage[] {
   const { service, incident, part, from = 0, to = model.horizon } = query;
   if (service !== undefined) checkService(model, service);
   if (part !== undefined) return [];
@@ -172,7 +172,7 @@ function matchingOutages(model: Model, { outages }: ReplayOverview, query: Query
  */
 function matchingIncidents(
   outages: readonly ReplayedOutage[],
-  { incident, part, service, all }: Query,
+  { incident, part, service, all }: ReplayQuery,
   limits: IncidentLimits,
 ): { readonly incidents?: ReadonlySet<number>; readonly omittedIncidents?: number } {
   if (incident !== undefined) return { incidents: new Set([incident]) };

@@ -13,10 +13,10 @@ import { grouped } from "../../text/format/grouped.ts";
 import { clusterIn, type HostDesign, isGrowth, type SizedCluster, sizedClusters } from "./design.ts";
 import { unknownDisksIn } from "./input-checks.ts";
 import { witnessCounts } from "./machines.ts";
-import { ACCOUNT_AMOUNTS, type AccountRow, FATES } from "./sizing.ts";
-import { groupsOfVms, keptTotals, UNSIMULATED, vcpuCounter } from "./usage.ts";
+import { type AccountRow, RECONCILED_AMOUNTS, RECONCILIATION_ROW_KINDS } from "./sizing.ts";
+import { groupsOfVms, totalsNeedingCapacity, UNSIMULATED_VM_KINDS, vcpuCounter } from "./usage.ts";
 
-type Amounts = Record<(typeof ACCOUNT_AMOUNTS)[number], number>;
+type Amounts = Record<(typeof RECONCILED_AMOUNTS)[number], number>;
 type Entry = readonly [fate: AccountRow["fate"], item: string, reason: string, amounts: Partial<Amounts>];
 
 /** The kinds of exported totals that do not overlap, and together cover everything in the exports. */
@@ -34,7 +34,7 @@ const DECIMALS: Amounts = { hosts: 3, vms: 3, vcpus: 3, memory_bytes: 0, data_by
 
 function sumOf(terms: readonly Partial<Amounts>[], factor = 1): Amounts {
   return Object.fromEntries(
-    ACCOUNT_AMOUNTS.map((key) => [key, factor * sumBy(terms, (term) => term[key])]),
+    RECONCILED_AMOUNTS.map((key) => [key, factor * sumBy(terms, (term) => term[key])]),
   ) as Amounts;
 }
 
@@ -50,7 +50,7 @@ function amountsOf({ count, cpu, memory, disk }: ExportedTotal = {}): Amounts {
  * Returns the rows of the table. The carried, left and adjusted rows add up to today's total, and the carried
  * and added rows add up to the design's total.
  */
-export function accountsOf(
+export function reconciliationRows(
   today: HostDesign,
   design: HostDesign,
   clusters: readonly SizedCluster[],
@@ -91,14 +91,14 @@ export function accountsOf(
     .map(([, same]) => {
       const [[fate, item, reason]] = same;
       const sum = sumOf(same.map(([, , , amounts]) => amounts));
-      for (const key of ACCOUNT_AMOUNTS) sum[key] = Number(sum[key].toFixed(DECIMALS[key])) || 0;
+      for (const key of RECONCILED_AMOUNTS) sum[key] = Number(sum[key].toFixed(DECIMALS[key])) || 0;
       return { fate, item, reason, ...sum };
     })
     .filter(
       (row) =>
         row.hosts || row.vms || row.vcpus || Math.abs(row.memory_bytes) + Math.abs(row.data_bytes) > 2 ** 20,
     )
-    .sort((a, b) => FATES.indexOf(a.fate) - FATES.indexOf(b.fate));
+    .sort((a, b) => RECONCILIATION_ROW_KINDS.indexOf(a.fate) - RECONCILIATION_ROW_KINDS.indexOf(b.fate));
 }
 
 /** Returns the number of hosts of each cluster by name, including its witnesses. */
@@ -171,7 +171,8 @@ function vmEntries(
   const { listed: after, builtIn } = sized
     ? vmsIn(design, sized)
     : { listed: new Map<string, Amounts>(), builtIn: {} };
-  const kept = (...kinds: ExportedKind[]): ExportedTotal[] => (sized ? keptTotals(design, sized, kinds) : []);
+  const kept = (...kinds: ExportedKind[]): ExportedTotal[] =>
+    sized ? totalsNeedingCapacity(design, sized, kinds) : [];
   const [assumedBefore, assumed] = [
     unknownDisksIn(today, old),
     sized ? unknownDisksIn(design, sized) : 0,
@@ -223,7 +224,7 @@ function vmEntries(
       {
         data_bytes:
           assumed.data_bytes +
-          ASSUMED_DISK * sumBy(kept(...UNSIMULATED.data), ({ unknownDisks }) => unknownDisks),
+          ASSUMED_DISK * sumBy(kept(...UNSIMULATED_VM_KINDS.data), ({ unknownDisks }) => unknownDisks),
       },
     ],
   );
@@ -282,7 +283,7 @@ function idleEntries(
     ...idle(
       "unsized",
       "other VMs",
-      ACCOUNT_AMOUNTS,
+      RECONCILED_AMOUNTS,
       "They lack a size or a cluster, and count only in the totals.",
     ),
   ];

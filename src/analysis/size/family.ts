@@ -18,7 +18,7 @@ import {
   sizedClusters,
 } from "./design.ts";
 import { growthOf } from "./growth.ts";
-import { divisionOf, qdevicePatch, storagePatch, votesPatch } from "./layout.ts";
+import { coarsestLocationSplit, qdevicePatch, storagePatch, votesPatch } from "./layout.ts";
 import { removeHostLimitsPatch } from "./limited-groups.ts";
 import type { FailedCheck } from "./sizing.ts";
 import { defaultVcpuRatio, schedulerPatch, schedulerRatio } from "./vcpu-ratio.ts";
@@ -46,7 +46,7 @@ export interface DesignInputs {
  * The limits of a compact cluster, whose hypervisors also run the control plane. It has from `least` to
  * `most` hosts, and its control plane manages at most `others` hosts of other clusters.
  */
-export const COMPACT = { least: 3, most: 4, others: 3 };
+export const COMPACT_CLUSTER_LIMITS = { least: 3, most: 4, others: 3 };
 
 export class DesignFamily {
   readonly clusters: readonly SizedCluster[];
@@ -209,8 +209,8 @@ export class DesignFamily {
       hosts.controllers?.disk === 0 &&
       !this.#stated(cluster, "hosts", "controllers") &&
       cluster.failures < 2 &&
-      sumBy(others, ({ hostsToday }) => hostsToday) <= COMPACT.others &&
-      divisionOf(this.#today.model, cluster)?.places.length !== 2;
+      sumBy(others, ({ hostsToday }) => hostsToday) <= COMPACT_CLUSTER_LIMITS.others &&
+      coarsestLocationSplit(this.#today.model, cluster)?.places.length !== 2;
     return isPossible ? { ...counts, [controllersPath(cluster)]: 0 } : undefined;
   }
 
@@ -227,10 +227,10 @@ export class DesignFamily {
     for (const cluster of this.clusters) {
       const [hosts, controllers] = [this.hostsIn(counts, cluster), controllersPath(cluster)];
       if (hosts === 2) Object.assign(patch, qdevicePatch(this.#target, cluster));
-      // A count of 0 controllers requests a compact cluster. A cluster with more than `COMPACT.most` hosts
+      // A count of 0 controllers requests a compact cluster. A cluster with more than `COMPACT_CLUSTER_LIMITS.most` hosts
       // keeps its dedicated controllers anyway.
       if (counts[controllers] !== 0) continue;
-      if (hosts <= COMPACT.most) patch[controllers] = null;
+      if (hosts <= COMPACT_CLUSTER_LIMITS.most) patch[controllers] = null;
       else delete patch[controllers];
     }
     const design = hostDesignWithChanges({ ...this.#today, counts }, patch);

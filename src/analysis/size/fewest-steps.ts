@@ -5,7 +5,7 @@
  * passing one must pass too. The search tries each number up to `singly`, then doubles until one passes, and
  * then bisects.
  */
-export async function fewestSteps(
+export async function smallestPassingCount(
   passes: (steps: number) => Promise<boolean>,
   most: number,
   singly = 1,

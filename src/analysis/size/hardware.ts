@@ -6,7 +6,7 @@
 import type { TranslationNote } from "../../scenario/translation/draft.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { pluralize } from "../../text/format/format.ts";
-import { accountsOf } from "./accounts.ts";
+import { reconciliationRows } from "./accounts.ts";
 import { clusterIn, type HostDesign, indexIn, isVcenter, type SizedCluster } from "./design.ts";
 import { runsVms, witnessCounts } from "./machines.ts";
 import { clusterUtilizationOf, hostLines } from "./materials.ts";
@@ -14,9 +14,9 @@ import type { LimitedDesign } from "./minimum.ts";
 import { licensesOf, type PriceSheet } from "./prices.ts";
 import { nonMigratableVms } from "./simulated-checks.ts";
 import type { HostLine, SizedDesign } from "./sizing.ts";
-import { failedReplicas, groupsJoinedByPatching } from "./totals.ts";
-import { triedFailures } from "./tried-failures.ts";
-import { dataOf, datastoreNeedOf } from "./usage.ts";
+import { failedReplicaHostCheck, groupsJoinedByPatching } from "./totals.ts";
+import { worstFailureOutcomes } from "./tried-failures.ts";
+import { dataBytesByStorage, datastoreNeedOf } from "./usage.ts";
 import { requiredSetting } from "./vcpu-ratio.ts";
 
 export interface HardwareBasis {
@@ -45,7 +45,7 @@ export function describeHardware(
   const lines = witnessCounts(model, clusters).map((witnesses, i) =>
     hostLines(design, clusters[i], witnesses, prices),
   );
-  const tried = triedFailures(model, clusters);
+  const tried = worstFailureOutcomes(model, clusters);
   const countsOf = (hosts: readonly HostLine[]): Pick<SizedDesign, "hosts" | "controllers"> => ({
     hosts: sumBy(hosts, ({ count }) => count),
     controllers: sumBy(hosts, (line) => (runsVms(line) ? 0 : line.count)),
@@ -56,7 +56,7 @@ export function describeHardware(
     limit: limits.get(sized.name) ?? null,
     disk_bytes_per_host: datastoreNeedOf(design, sized).perHost || null,
     materials: lines[i],
-    data_bytes: dataOf(design, sized),
+    data_bytes: dataBytesByStorage(design, sized),
     use: clusterUtilizationOf(design, sized, lines[i]),
     vcpu_limit: sized.terms && sized.terms.vcpuRatio < Infinity ? sized.terms.vcpuRatio : null,
     required_setting: requiredSetting(resolved, sized),
@@ -87,7 +87,7 @@ export function describeHardware(
     clusters: described,
     licenses,
     ...(design !== current && {
-      accounts: accountsOf(current, design, clusters),
+      accounts: reconciliationRows(current, design, clusters),
       left_behind: leftBehind(current, design),
     }),
     cost_per_year: isPriced ? { total: ofHosts + ofLicenses, hosts: ofHosts, licenses: ofLicenses } : null,
@@ -121,7 +121,7 @@ function notesOn(design: HostDesign, clusters: readonly SizedCluster[], fixed: n
   return [
     fixed > 0 && `Patching may stop ${pluralize(fixed, "VM")} that cannot migrate.`,
     ...clusters.flatMap((sized) => [
-      failedReplicas(design, sized, true) &&
+      failedReplicaHostCheck(design, sized, true) &&
         `The datastore of ${sized.name} cannot rebuild until a failed host is repaired.`,
       sized.terms?.keepsArrays === false && `The data of ${sized.name} moves to the disks of its hosts.`,
       `${sized.name}-qdevice` in domains &&

@@ -14,8 +14,8 @@ import { hostDesignWithChanges } from "./family.ts";
 import { limitedGroupsOf } from "./limited-groups.ts";
 import { machinesOf, runsVms } from "./machines.ts";
 import type { Sizing } from "./sizing.ts";
-import { failedBalance, failedDisks } from "./totals.ts";
-import { balancesOf, keptTotals, UNSIMULATED } from "./usage.ts";
+import { failedDiskSpaceCheck, failedHeadroomCheck } from "./totals.ts";
+import { balancesOf, totalsNeedingCapacity, UNSIMULATED_VM_KINDS } from "./usage.ts";
 
 /** What the user should verify if today's site fails each check. */
 const SUSPECTS: Readonly<Record<string, string>> = {
@@ -29,7 +29,7 @@ const SUSPECTS: Readonly<Record<string, string>> = {
  * Returns the capacity checks that today's clusters fail even in normal operation, with no component down, no
  * growth and no headroom.
  */
-export function failedToday(current: HostDesign): NonNullable<Sizing["today_fails"]> {
+export function checksFailedByCurrentEstate(current: HostDesign): NonNullable<Sizing["today_fails"]> {
   // The management plane is removed first, because a vCenter that the import only assumed is not part of
   // today's load.
   const unmanaged = current.model.clusters.flatMap(({ name, platform }) =>
@@ -42,8 +42,11 @@ export function failedToday(current: HostDesign): NonNullable<Sizing["today_fail
     const normal = balancesOf(today, sized).filter(
       ({ lost, tiedTo }) => lost === undefined && tiedTo === undefined,
     );
-    return [...normal.map((balance) => failedBalance(balance, sized)), failedDisks(today, sized)].flatMap(
-      (failed) => (failed ? { ...failed, cluster: sized.name, suspect: SUSPECTS[failed.check] } : []),
+    return [
+      ...normal.map((balance) => failedHeadroomCheck(balance, sized)),
+      failedDiskSpaceCheck(today, sized),
+    ].flatMap((failed) =>
+      failed ? { ...failed, cluster: sized.name, suspect: SUSPECTS[failed.check] } : [],
     );
   });
 }
@@ -68,11 +71,11 @@ export function describeUnknownInputs(today: HostDesign, clusters: readonly Size
   const { scenario, written } = today.resolved;
   const disks = sumBy(clusters, (sized) => unknownDisksIn(today, sized));
   const idle = sumBy(
-    clusters.flatMap((sized) => keptTotals(today, sized, UNSIMULATED.data)),
+    clusters.flatMap((sized) => totalsNeedingCapacity(today, sized, UNSIMULATED_VM_KINDS.data)),
     ({ unknownDisks }) => unknownDisks,
   );
   const unsized = sumBy(
-    clusters.flatMap((sized) => keptTotals(today, sized, ["unsized"])),
+    clusters.flatMap((sized) => totalsNeedingCapacity(today, sized, ["unsized"])),
     ({ count }) => count,
   );
   const active = clusters.filter(({ standby }) => !standby);

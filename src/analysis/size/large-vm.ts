@@ -33,7 +33,7 @@ export function largeVmOf({ model }: HostDesign, sized: SizedCluster): LargeVm |
 }
 
 /** Adds `vm` to `failed` as its likely cause, unless the check does not depend on the size of any VM. */
-export function blamingVm(failed: FailedCheck, vm: LargeVm | undefined): FailedCheck {
+export function withVmAsCause(failed: FailedCheck, vm: LargeVm | undefined): FailedCheck {
   if (vm === undefined || failed.check === "quorum" || failed.check === "scenario") return failed;
   const advice = `The largest VM is ${vm.name}, with ${amountText(vm.vcpus)} vCPUs and ${gibText(vm.memory)}. Set hosts aside for it with "in", make it smaller, or use larger hosts.`;
   return { ...failed, vm: vm.name, reason: `${failed.reason} ${advice}` };

@@ -29,7 +29,7 @@ interface Division {
  * Returns the kind of location, such as rooms, that divides the cluster into the fewest parts, or undefined
  * if none does. A division into two locations counts only if together they hold all hosts.
  */
-export function divisionOf(model: Model, sized: SizedCluster): Division | undefined {
+export function coarsestLocationSplit(model: Model, sized: SizedCluster): Division | undefined {
   const cluster = clusterIn(model, sized);
   const open = vmHostsOf(model, cluster);
   const used = locationLossesToSurvive(model, cluster).filter(({ hosts }) =>
@@ -97,7 +97,7 @@ export function storagePatch(
       isOwn && group.storage && group.storage.name !== "empty" ? [[path("instances", key), null]] : [],
     ),
   );
-  const division = divisionOf(today.model, sized);
+  const division = coarsestLocationSplit(today.model, sized);
   if (division?.places.length === 2 && existing?.store?.voting.witness === undefined) {
     const [witness, domains] = witnessOf(today, sized, division);
     return {
@@ -149,7 +149,9 @@ export function votesPatch(design: HostDesign, sized: SizedCluster): RawMap {
   const cluster = clusterIn(model, sized);
   const [{ members } = { members: [] }] = controlQuorums(model, cluster);
   const division =
-    members.length > 0 && members.every(({ kind }) => kind === "host") ? divisionOf(model, sized) : undefined;
+    members.length > 0 && members.every(({ kind }) => kind === "host")
+      ? coarsestLocationSplit(model, sized)
+      : undefined;
   const votesOutside = ({ hosts }: DesignFailure): number =>
     members.filter(({ index }) => !hosts.has(index)).length;
   if (!division?.places.some((place) => votesOutside(place) < majority(members.length))) return {};

@@ -9,7 +9,13 @@ import { clusterIn, type HostDesign, type SizedCluster } from "./design.ts";
 import { machinesOf, runsVms } from "./machines.ts";
 import { hostPrice, type PriceSheet, USUAL_SOCKETS } from "./prices.ts";
 import type { ClusterUse, HostLine, HostRole, Sizing } from "./sizing.ts";
-import { balancesOf, dataOf, datastoreNeedOf, groupsOfVms, normalAndWorstBalances } from "./usage.ts";
+import {
+  balancesOf,
+  dataBytesByStorage,
+  datastoreNeedOf,
+  groupsOfVms,
+  normalAndWorstBalances,
+} from "./usage.ts";
 
 /**
  * Returns one line of the bill of materials for each set of identical hosts. If the scenario gives no disk
@@ -28,7 +34,7 @@ export function hostLines(
   const local =
     groupsOfVms(model, clusterIn(model, sized).instances).reduce(
       (most, { storage, disk }) => Math.max(most, storage === "local" ? disk : 0),
-      dataOf(design, sized).local / machines.filter(runsVms).length,
+      dataBytesByStorage(design, sized).local / machines.filter(runsVms).length,
     ) /
     (1 - (sized.terms?.headroom ?? 0));
   const diskOf = (host: number, role: HostRole): number => {
@@ -88,7 +94,7 @@ export function clusterUtilizationOf(
   };
   const { used, needed, left = needed, holders, perHost } = datastoreNeedOf(design, sized);
   const local = {
-    need: dataOf(design, sized).local,
+    need: dataBytesByStorage(design, sized).local,
     left: sumBy(lines, ({ count, disk_bytes }) => count * disk_bytes),
   };
   const raw = sumBy(holders, (host) => design.model.hosts[host].disk ?? perHost);

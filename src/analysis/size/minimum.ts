@@ -5,14 +5,14 @@ import { mapValues } from "../../scenario/paths.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { clusterIn, type HostCounts, type HostDesign, type SizedCluster } from "./design.ts";
-import { COMPACT, type DesignFamily } from "./family.ts";
-import { fewestSteps } from "./fewest-steps.ts";
+import { COMPACT_CLUSTER_LIMITS, type DesignFamily } from "./family.ts";
+import { smallestPassingCount } from "./fewest-steps.ts";
 import { countsAfterAddingHosts } from "./host-order.ts";
-import { blamingVm, largeVmOf } from "./large-vm.ts";
+import { largeVmOf, withVmAsCause } from "./large-vm.ts";
 import { oversizedVm } from "./largest-vms.ts";
 import { firstFailedSimulatedCheck } from "./simulated-checks.ts";
 import type { FailedCheck } from "./sizing.ts";
-import { failedQuorum, failedTotals, invalidDesignAsFailedCheck } from "./totals.ts";
+import { failedQuorumCheck, firstFailedCapacityCheck, invalidDesignAsFailedCheck } from "./totals.ts";
 
 /**
  * No cluster grows by more steps than this. A step adds one host, or one in each location if the host group
@@ -100,7 +100,7 @@ async function firstValidDesign(
  * Adds `steps` to `cluster`, and a few more if one location would otherwise hold half of a quorum's votes.
  * Returns `counts` unchanged if none of these designs is valid.
  */
-export function grownInBalance(
+export function addHostsKeepingQuorumBalance(
   family: DesignFamily,
   counts: HostCounts,
   cluster: SizedCluster,
@@ -108,7 +108,7 @@ export function grownInBalance(
 ): HostCounts {
   for (let more = steps; more <= steps + BALANCING_STEPS; more++) {
     const design = family.with(countsAfterAddingHosts(counts, cluster, more));
-    if (!(design instanceof ScenarioError || failedQuorum(design.model, cluster))) return design.counts;
+    if (!(design instanceof ScenarioError || failedQuorumCheck(design.model, cluster))) return design.counts;
   }
   return counts;
 }
@@ -136,7 +136,10 @@ class ClusterSearch {
     const smallest = { ...start, ...mapValues(cluster.today, () => 1) };
 
     const countsAt = (steps: number): HostCounts => countsAfterAddingHosts(smallest, cluster, steps);
-    const steps = await fewestSteps(async (each) => !(await this.#failedTotals(countsAt(each))), STEPS_MAX);
+    const steps = await smallestPassingCount(
+      async (each) => !(await this.#failedTotals(countsAt(each))),
+      STEPS_MAX,
+    );
     if (steps === undefined) return (await this.#failedTotals(countsAt(STEPS_MAX))) as FailedCheck;
     const byTotals = family.with(countsAt(steps)) as HostDesign;
 
@@ -145,13 +148,13 @@ class ClusterSearch {
       byTotals,
       this.#extraStepsMax(byTotals, steps, largeVm !== undefined),
     );
-    if ("failed" in passing) return blamingVm(passing.failed, largeVm);
+    if ("failed" in passing) return withVmAsCause(passing.failed, largeVm);
 
     const { counts, limit } = await this.#withoutSpareHosts(await this.#withLimit(smallest, passing.counts));
     const added = family.hostsIn(counts, cluster) - family.hostsIn(byTotals.counts, cluster);
     if (added <= 0) return this.#compacted({ counts, limit });
     const reason = `${limit.reason} Totals alone would suggest ${pluralize(added, "host")} fewer.`;
-    return this.#compacted({ counts, limit: blamingVm({ ...limit, reason }, largeVm) });
+    return this.#compacted({ counts, limit: withVmAsCause({ ...limit, reason }, largeVm) });
   }
 
   /**
@@ -174,9 +177,9 @@ class ClusterSearch {
     stepsMax: number,
   ): Promise<{ counts: HostCounts } | { failed: FailedCheck }> {
     const countsAt = (steps: number): HostCounts =>
-      grownInBalance(this.#family, design.counts, this.#cluster, steps);
+      addHostsKeepingQuorumBalance(this.#family, design.counts, this.#cluster, steps);
     const passes = async (steps: number): Promise<boolean> => !(await this.#failedCheck(countsAt(steps)));
-    const steps = await fewestSteps(passes, stepsMax, EXTRA_STEPS.singly);
+    const steps = await smallestPassingCount(passes, stepsMax, EXTRA_STEPS.singly);
     if (steps !== undefined) return { counts: countsAt(steps) };
     return { failed: (await this.#failedCheck(countsAt(stepsMax))) as FailedCheck };
   }
@@ -226,9 +229,9 @@ class ClusterSearch {
     const [family, cluster] = [this.#family, this.#cluster];
     let { limit } = withControllers;
     let counts = family.compact(withControllers.counts, cluster);
-    while (counts !== undefined && family.hostsIn(counts, cluster) <= COMPACT.most) {
+    while (counts !== undefined && family.hostsIn(counts, cluster) <= COMPACT_CLUSTER_LIMITS.most) {
       const failed: FailedCheck | undefined =
-        family.hostsIn(counts, cluster) < COMPACT.least
+        family.hostsIn(counts, cluster) < COMPACT_CLUSTER_LIMITS.least
           ? { check: "quorum", reason: "A compact cluster needs three hosts for its control plane." }
           : await this.#failedCheck(counts);
       if (failed === undefined) return { counts, limit };
@@ -240,7 +243,7 @@ class ClusterSearch {
 
   async #failedTotals(counts: HostCounts): Promise<FailedCheck | undefined> {
     await this.#pause();
-    return failedTotals(this.#family.with(counts), this.#cluster);
+    return firstFailedCapacityCheck(this.#family.with(counts), this.#cluster);
   }
 
   /** Runs all checks, the cheapest first, and returns the first that fails. */
@@ -249,7 +252,7 @@ class ClusterSearch {
     if (byTotals !== undefined) return byTotals;
     // The cast is safe, because an invalid design has already failed the check of the totals.
     const design = this.#family.with(counts) as HostDesign;
-    const byQuorum = failedQuorum(design.model, this.#cluster);
+    const byQuorum = failedQuorumCheck(design.model, this.#cluster);
     if (byQuorum !== undefined) return byQuorum;
     if (!this.#simulated.has(design))
       this.#simulated.set(design, firstFailedSimulatedCheck(design, this.#cluster));

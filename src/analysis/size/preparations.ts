@@ -3,7 +3,7 @@
  * neither step alone keeps the workers busy. The evaluations still start in the order of the platforms,
  * because checkpoints are resumed in that order.
  */
-import { awaitedLater } from "../../runner/pool/in-order.ts";
+import { markAsHandled } from "../../runner/pool/in-order.ts";
 import { type Progress, secondsSince } from "../../runner/pool/progress.ts";
 import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
 import type { DesignFamily } from "./family.ts";
@@ -46,7 +46,7 @@ export class PlatformPreparations {
       this.#families.length - 1,
     );
     while (this.#started.length <= last)
-      this.#started.push(awaitedLater(this.#prepare(this.#started.length)));
+      this.#started.push(markAsHandled(this.#prepare(this.#started.length)));
   }
 
   async #prepare(index: number): Promise<Preparation> {
@@ -68,7 +68,7 @@ export class PlatformPreparations {
     if ("check" in minimum) return minimum;
     return {
       minimum,
-      measurement: awaitedLater(PlatformMeasurement.open(runner, minimum.design, this.#options, report)),
+      measurement: markAsHandled(PlatformMeasurement.open(runner, minimum.design, this.#options, report)),
     };
   }
 }

@@ -7,10 +7,10 @@ import { pluralize } from "../../text/format/format.ts";
 import type { Evaluation } from "../designs/evaluation.ts";
 import { EvaluationRunner, SearchInterrupted } from "../designs/evaluation-runner.ts";
 import { scenarioFiles } from "../designs/scenario-files.ts";
-import { runSearch, type SearchHead, type SearchRequest } from "../designs/store.ts";
+import { runSearch, type SearchMetadata, type SearchRequest } from "../designs/store.ts";
 import { describeSized, sizeRows } from "./describe.ts";
 import { indexIn, sizedClusters } from "./design.ts";
-import { describeUnknownInputs, failedToday } from "./input-checks.ts";
+import { checksFailedByCurrentEstate, describeUnknownInputs } from "./input-checks.ts";
 import { materialRows } from "./materials.ts";
 import { type MeasurementOptions, PlatformMeasurement } from "./measurement.ts";
 import { PlatformPreparations } from "./preparations.ts";
@@ -18,7 +18,7 @@ import type { SizeQuestion } from "./question.ts";
 import type { Sizing } from "./sizing.ts";
 import { addHostsForAvailability } from "./upward.ts";
 
-type SizingBody = Omit<Sizing, keyof SearchHead | "command">;
+type SizingBody = Omit<Sizing, keyof SearchMetadata | "command">;
 
 /**
  * Sizes each platform. After an interruption, the result has only the finished platforms, and no files are
@@ -35,7 +35,7 @@ export function sizePlatforms(question: SizeQuestion, request: SearchRequest): P
         services: [...services],
         growth,
         headroom: question.asked?.headroom ?? 0,
-        today_fails: failedToday(today),
+        today_fails: checksFailedByCurrentEstate(today),
         unknown_inputs: describeUnknownInputs(today, [...families.values()][0].clusters),
         today: null,
         designs: [],

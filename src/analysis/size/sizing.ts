@@ -6,7 +6,7 @@
 import { z } from "zod";
 import { PLACEMENT_REFUSALS } from "../../model/placement-refusals.ts";
 import { TRANSLATION_KINDS } from "../../scenario/translation/draft.ts";
-import { AMOUNT, DOMINANT_CAUSE, SEARCH_FIELDS } from "../designs/figures.ts";
+import { AMOUNT_SCHEMA, DOMINANT_CAUSE, SEARCH_FIELDS } from "../designs/figures.ts";
 
 /** The checks that a design must pass. See docs/methods/sizing.md. */
 const CHECKS = [
@@ -80,10 +80,10 @@ const TRIED = z.object({
   refusal: z.enum(PLACEMENT_REFUSALS).optional(),
 });
 
-export const FATES = ["today", "carried", "left", "adjusted", "added", "design"] as const;
-export const ACCOUNT_AMOUNTS = ["hosts", "vms", "vcpus", "memory_bytes", "data_bytes"] as const;
+export const RECONCILIATION_ROW_KINDS = ["today", "carried", "left", "adjusted", "added", "design"] as const;
+export const RECONCILED_AMOUNTS = ["hosts", "vms", "vcpus", "memory_bytes", "data_bytes"] as const;
 const ACCOUNT_ROW = z.object({
-  fate: z.enum(FATES),
+  fate: z.enum(RECONCILIATION_ROW_KINDS),
   item: z.string(),
   reason: z.string(),
   hosts: z.number(),
@@ -94,8 +94,8 @@ const ACCOUNT_ROW = z.object({
 });
 
 const COMPARED = z.object({
-  downtime_s_per_year: AMOUNT,
-  change_s_per_year: AMOUNT.nullable(),
+  downtime_s_per_year: AMOUNT_SCHEMA,
+  change_s_per_year: AMOUNT_SCHEMA.nullable(),
   /** The cause that contributes most to a significant change. */
   main_cause: z
     .object({ cause: z.string(), cluster: z.string().nullable(), change_s_per_year: z.number() })
@@ -149,8 +149,8 @@ const DESIGN = z.object({
   average_vm: COMPARED.nullable().optional(),
   services: z.array(COMPARED.extend({ name: z.string() })).optional(),
   /** The downtime of the compared services together, and its difference from today's. */
-  downtime_s_per_year: AMOUNT,
-  change_s_per_year: AMOUNT.nullable(),
+  downtime_s_per_year: AMOUNT_SCHEMA,
+  change_s_per_year: AMOUNT_SCHEMA.nullable(),
   /** The worst verdict on any SLO, or null without SLOs. */
   verdict: z.enum(["met", "missed", "undecided"]).nullable(),
   /** Present if assumed values could reverse a verdict. */
@@ -210,7 +210,11 @@ export type AccountRow = z.infer<typeof ACCOUNT_ROW>;
 export type ComparedDowntime = z.infer<typeof COMPARED>;
 
 /** Returns whether a change of downtime is at least a second a year, and its interval excludes 0. */
-export function isSignificantDowntimeChange({ estimate, lower, upper }: z.infer<typeof AMOUNT>): boolean {
+export function isSignificantDowntimeChange({
+  estimate,
+  lower,
+  upper,
+}: z.infer<typeof AMOUNT_SCHEMA>): boolean {
   return (Number(lower) > 0 || Number(upper) < 0) && Math.abs(estimate) >= 1;
 }
 

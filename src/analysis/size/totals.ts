@@ -20,7 +20,13 @@ import {
 import { checkLargestVmsFit } from "./largest-vms.ts";
 import { machinesOf, runsVms } from "./machines.ts";
 import type { FailedCheck } from "./sizing.ts";
-import { balancesOf, dataOf, datastoreNeedOf, groupsOfVms, type ResourceBalance } from "./usage.ts";
+import {
+  balancesOf,
+  dataBytesByStorage,
+  datastoreNeedOf,
+  groupsOfVms,
+  type ResourceBalance,
+} from "./usage.ts";
 
 /** The factor by which demand may exceed capacity through rounding. */
 const ROUNDING = 1 + 1e-9;
@@ -35,7 +41,7 @@ const SMALL_SITE = 3;
  * Returns the first check that `design` fails in a cluster. Adding hosts never makes one of these checks
  * fail, so callers can search by the number of hosts.
  */
-export function failedTotals(
+export function firstFailedCapacityCheck(
   design: HostDesign | ScenarioError,
   sized: SizedCluster,
 ): FailedCheck | undefined {
@@ -44,12 +50,12 @@ export function failedTotals(
   return (
     failedStandby(design, sized) ??
     balancesOf(design, sized)
-      .flatMap((balance) => failedBalance(balance, sized) ?? [])
+      .flatMap((balance) => failedHeadroomCheck(balance, sized) ?? [])
       .at(0) ??
     checkLargestVmsFit(design, sized) ??
     failedRules(model, clusterIn(model, sized), sized.separated) ??
-    failedDisks(design, sized) ??
-    failedReplicas(design, sized)
+    failedDiskSpaceCheck(design, sized) ??
+    failedReplicaHostCheck(design, sized)
   );
 }
 
@@ -93,7 +99,7 @@ function failedStandby(design: HostDesign, sized: SizedCluster): FailedCheck | u
  * Returns a failed check if the demand in a balance exceeds what its capacity allows, given the required
  * headroom or vCPU ratio.
  */
-export function failedBalance(
+export function failedHeadroomCheck(
   { resource, lost, tiedTo, need, left }: ResourceBalance,
   { terms }: SizedCluster,
 ): FailedCheck | undefined {
@@ -159,7 +165,7 @@ function rulesOverHosts(
 /**
  * Returns a failed check if the distributed datastore or the hosts' local disks cannot hold the VMs' data.
  */
-export function failedDisks(design: HostDesign, sized: SizedCluster): FailedCheck | undefined {
+export function failedDiskSpaceCheck(design: HostDesign, sized: SizedCluster): FailedCheck | undefined {
   const { model } = design;
   const { holders, needed, left = Infinity } = datastoreNeedOf(design, sized);
   if (needed > left * ROUNDING)
@@ -171,7 +177,7 @@ export function failedDisks(design: HostDesign, sized: SizedCluster): FailedChec
   // are not checked.
   if (holders.length > 0) return undefined;
   const cluster = clusterIn(model, sized);
-  const { local } = dataOf(design, sized);
+  const { local } = dataBytesByStorage(design, sized);
   const room = vmHostsOf(model, cluster).map(
     (host) => (model.hosts[host].disk ?? Infinity) * ROUNDING * (1 - (sized.terms?.headroom ?? 0)),
   );
@@ -222,7 +228,7 @@ function hostsOfPolicy(factor: number | undefined, hostsToday: number): number {
  * Checks that each storage replica has a separate host. With `needsSpare`, there must also be hosts on which
  * to rebuild replicas after a failure.
  */
-export function failedReplicas(
+export function failedReplicaHostCheck(
   design: HostDesign,
   sized: SizedCluster,
   needsSpare = sized.hostsToday > SMALL_SITE,
@@ -254,7 +260,7 @@ export function failedReplicas(
  * every host votes, and quorums of VMs, which it assumes to be spread evenly. Unlike with the totals, adding
  * a host can make this check fail, because one location may then hold half of the votes.
  */
-export function failedQuorum(model: Model, sized: SizedCluster): FailedCheck | undefined {
+export function failedQuorumCheck(model: Model, sized: SizedCluster): FailedCheck | undefined {
   const cluster = clusterIn(model, sized);
   const [open, { failures }] = [vmHostsOf(model, cluster).length, sized];
   for (const { name, members } of model.quorums) {

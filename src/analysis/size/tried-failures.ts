@@ -11,7 +11,7 @@ import { controlQuorums } from "./machines.ts";
 import type { TriedFailure } from "./sizing.ts";
 
 /** Returns, for each of `clusters`, the worst outcome of each kind of failure. */
-export function triedFailures(original: Model, clusters: readonly SizedCluster[]): TriedFailure[][] {
+export function worstFailureOutcomes(original: Model, clusters: readonly SizedCluster[]): TriedFailure[][] {
   const model = atPeak(original);
   const test = new PeakLoadTest(model);
   const placement = test.begin(0);

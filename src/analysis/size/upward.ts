@@ -5,9 +5,9 @@ import { ScenarioError } from "../../scenario/load/problems.ts";
 import { formatCount } from "../../text/format/format.ts";
 import type { HostDesign } from "./design.ts";
 import type { DesignFamily } from "./family.ts";
-import { fewestSteps } from "./fewest-steps.ts";
+import { smallestPassingCount } from "./fewest-steps.ts";
 import type { PlatformMeasurement } from "./measurement.ts";
-import { grownInBalance, type LimitedDesign } from "./minimum.ts";
+import { addHostsKeepingQuorumBalance, type LimitedDesign } from "./minimum.ts";
 
 /**
  * Without an SLO, an extra host is added only if it saves both this `share` of today's downtime and this many
@@ -45,7 +45,7 @@ export async function addHostsForAvailability(
 function larger(family: DesignFamily, design: HostDesign, steps: readonly number[]): HostDesign {
   const other = family.with(
     family.clusters.reduce(
-      (counts, cluster, i) => grownInBalance(family, counts, cluster, steps[i]),
+      (counts, cluster, i) => addHostsKeepingQuorumBalance(family, counts, cluster, steps[i]),
       design.counts,
     ),
   );
@@ -71,8 +71,10 @@ async function toMeetSlos(
   const limits = new Map(minimum.limits);
   for (const [i, { name }] of family.clusters.entries()) {
     steps[i] =
-      (await fewestSteps(async (count) => (await excessWith(steps.with(i, count))) === 0, steps[i])) ??
-      steps[i];
+      (await smallestPassingCount(
+        async (count) => (await excessWith(steps.with(i, count))) === 0,
+        steps[i],
+      )) ?? steps[i];
     if (steps[i] > 0) limits.set(name, { check: "SLO", reason: "A service would exceed its error budget." });
   }
   return { design: larger(family, minimum.design, steps), limits };

@@ -40,7 +40,7 @@ export interface ResourceBalance {
  * The kinds of exported VMs that are not simulated, but for which a design must provide compute or disk
  * space.
  */
-export const UNSIMULATED = {
+export const UNSIMULATED_VM_KINDS = {
   compute: ["placeholders", "unsized", "reduced"],
   data: ["stopped", "templates", "unsized", "replicas"],
 } as const satisfies Record<string, readonly ExportedKind[]>;
@@ -49,7 +49,7 @@ export const UNSIMULATED = {
  * Returns the exported totals of `kinds` that need capacity. Placeholders and replicas need it only after a
  * disaster, so they count for a design but not for the baseline.
  */
-export function keptTotals(
+export function totalsNeedingCapacity(
   { resolved }: HostDesign,
   { name, terms }: SizedCluster,
   kinds: readonly ExportedKind[],
@@ -147,7 +147,7 @@ function needCounter(
   const isLimited = resolved.scenario.clusters[sized.name].overcommit.memory < Infinity;
   const vcpusOf = vcpuCounter(model, sized);
   const growth = sized.terms?.growth ?? 0;
-  const others = keptTotals(design, sized, UNSIMULATED.compute);
+  const others = totalsNeedingCapacity(design, sized, UNSIMULATED_VM_KINDS.compute);
   const own = groupsOfVms(model, clusterIn(model, sized).instances);
   // VMs that are not simulated are assumed to be as busy as those of the cluster, or else as those of the
   // site.
@@ -190,9 +190,9 @@ export function normalAndWorstBalances(
   return [own[own.length - 1], own.reduce((a, b) => (b.need * a.left > a.need * b.left ? b : a))];
 }
 
-export type DataPlace = "distributed" | "local" | "array";
+export type StorageKind = "distributed" | "local" | "array";
 
-function dataPlaceOf({ stores }: Model, { storage, store }: InstanceGroup): DataPlace | undefined {
+function dataPlaceOf({ stores }: Model, { storage, store }: InstanceGroup): StorageKind | undefined {
   if (storage === "ephemeral") return undefined;
   if (storage === "local") return "local";
   return stores[store]?.kind === "replicated" ? "distributed" : "array";
@@ -202,7 +202,7 @@ function dataPlaceOf({ stores }: Model, { storage, store }: InstanceGroup): Data
  * Returns the bytes of VM data on each kind of storage. They include stopped VMs, templates and growth, but
  * not the storage's redundant copies.
  */
-export function dataOf(design: HostDesign, sized: SizedCluster): Record<DataPlace, number> {
+export function dataBytesByStorage(design: HostDesign, sized: SizedCluster): Record<StorageKind, number> {
   const { model, resolved } = design;
   const { growth = 0, keepsArrays = true } = sized.terms ?? {};
   const data = { distributed: 0, local: 0, array: 0 };
@@ -211,7 +211,11 @@ export function dataOf(design: HostDesign, sized: SizedCluster): Record<DataPlac
     if (place !== undefined && !isGrowth(sized, group)) data[place] += (1 + growth) * group.disk;
   }
   const usual = usualPlaceOf(resolved.scenario.clusters[sized.name].storage, data);
-  for (const { disk = 0, onArrays = 0, unknownDisks = 0 } of keptTotals(design, sized, UNSIMULATED.data)) {
+  for (const { disk = 0, onArrays = 0, unknownDisks = 0 } of totalsNeedingCapacity(
+    design,
+    sized,
+    UNSIMULATED_VM_KINDS.data,
+  )) {
     const staying = keepsArrays ? Math.min(disk, onArrays) : 0;
     data.array += (1 + growth) * staying;
     data[usual] += (1 + growth) * (disk - staying + unknownDisks * ASSUMED_DISK);
@@ -220,7 +224,7 @@ export function dataOf(design: HostDesign, sized: SizedCluster): Record<DataPlac
 }
 
 /** Returns where the data of VMs that are not simulated goes, given the `data` of those that are. */
-function usualPlaceOf(storage: StorageSpec, data: Record<DataPlace, number>): DataPlace {
+function usualPlaceOf(storage: StorageSpec, data: Record<StorageKind, number>): StorageKind {
   if (storage.store || data.distributed > 0) return "distributed";
   return storage.name === "local" || data.local > 0 ? "local" : "array";
 }
@@ -234,6 +238,9 @@ export function datastoreNeedOf(
   sized: SizedCluster,
   failures = sized.failures,
 ): DiskNeed {
-  const plan = { data: dataOf(design, sized).distributed, fillMax: 1 - (sized.terms?.headroom ?? 0) };
+  const plan = {
+    data: dataBytesByStorage(design, sized).distributed,
+    fillMax: 1 - (sized.terms?.headroom ?? 0),
+  };
   return diskNeedOf(design.resolved, design.model, clusterIn(design.model, sized), failures, plan);
 }

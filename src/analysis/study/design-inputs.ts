@@ -70,11 +70,11 @@ export class InputDifferences {
  * design, and the result holds the new numbers.
  */
 function refined(kinds: readonly number[], { values }: VaryingInput): number[] {
-  return levelsOf(values.map((value, design) => `${kinds[design]} ${valueKey(value)}`));
+  return numberDistinctKeys(values.map((value, design) => `${kinds[design]} ${valueKey(value)}`));
 }
 
 /** Numbers the distinct `keys` in the order of their first appearance. */
-export function levelsOf(keys: readonly string[]): number[] {
+export function numberDistinctKeys(keys: readonly string[]): number[] {
   const levels = new Map<string, number>();
   return keys.map((key) => {
     if (!levels.has(key)) levels.set(key, levels.size);

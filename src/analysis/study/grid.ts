@@ -1,8 +1,8 @@
 /** Recognizes designs that form a grid: every combination of their parameters' values occurs once. */
 import { parsePath } from "../../scenario/paths.ts";
-import { NATIVE } from "../../scenario/schema/choices.ts";
+import { NATIVE_REBALANCER } from "../../scenario/schema/choices.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { levelsOf, type VaryingInput, valueKey } from "./design-inputs.ts";
+import { numberDistinctKeys, type VaryingInput, valueKey } from "./design-inputs.ts";
 
 /** One dimension of a grid. */
 export interface GridParameter {
@@ -49,8 +49,10 @@ function isRebalancerOption({ path, values }: VaryingInput): boolean {
 function parameterOf({ path, values }: VaryingInput): GridParameter {
   const [section, , key, inner] = parsePath(path);
   const isRebalancer = section === "clusters" && key === "rebalancing" && inner === undefined;
-  const texts = values.map((value = "none") => (isRebalancer && value !== "none" ? NATIVE : value));
-  const levels = levelsOf(texts.map(valueKey));
+  const texts = values.map((value = "none") =>
+    isRebalancer && value !== "none" ? NATIVE_REBALANCER : value,
+  );
+  const levels = numberDistinctKeys(texts.map(valueKey));
   const count = new Set(levels).size;
   return { paths: [path], levels, values: Array.from({ length: count }, (_, i) => texts[levels.indexOf(i)]) };
 }

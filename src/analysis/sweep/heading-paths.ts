@@ -3,7 +3,7 @@ import { asMap, isMap, type KeyPath, valueAt } from "../../scenario/paths.ts";
 import { jsonSchema } from "../../scenario/schema/scenario.ts";
 
 /** Returns `path` with each key spelled as in the effective values `raw`, or else as in the schema. */
-export function inScenarioCase(path: readonly string[], raw: unknown): KeyPath {
+export function withScenarioSpelling(path: readonly string[], raw: unknown): KeyPath {
   const spelled: string[] = [];
   for (const key of path) {
     const siblings = Object.keys(asMap(valueAt(raw, spelled)));

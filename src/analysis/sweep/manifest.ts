@@ -9,7 +9,7 @@ import { manifestScenarioOf } from "../../runner/stored/scenario.ts";
 import { parsePath } from "../../scenario/paths.ts";
 import { PROVENANCE } from "../../storage/provenance.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { FAILURE_BASES, overloadText } from "../../warnings/wording/overload-catalog.ts";
+import { overloadText, REASONS_TO_SURVIVE } from "../../warnings/wording/overload-catalog.ts";
 import { overridesOfPoint } from "./design.ts";
 import { namesOfParameters } from "./names.ts";
 import type { SweepOutcome } from "./outcome.ts";
@@ -67,7 +67,7 @@ const OVERLOADED = z.object({
   /** The value of each parameter as written. */
   values: z.array(z.string().nullable()),
   reason: z.string(),
-  basis: z.enum(FAILURE_BASES),
+  basis: z.enum(REASONS_TO_SURVIVE),
   lost: z.string(),
   condition: z.enum(["degraded", "down"]),
   services: z.array(z.string()).readonly(),

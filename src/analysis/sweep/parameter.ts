@@ -82,7 +82,7 @@ export function quantityOf(raw: unknown): Quantity | undefined {
 }
 
 /** Returns a text that is the same for equal values, whatever the order of the keys in their maps. */
-export function keyOfRaw(raw: unknown): string {
+export function canonicalValueKey(raw: unknown): string {
   return JSON.stringify(raw, (_, value: unknown) =>
     isMap(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value,
   );

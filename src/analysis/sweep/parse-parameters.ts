@@ -4,7 +4,7 @@ import { parsePath, pathText } from "../../scenario/paths.ts";
 import { toFlowYaml } from "../../scenario/schema/type.ts";
 import { UsageError } from "../../usage-error.ts";
 import {
-  keyOfRaw,
+  canonicalValueKey,
   type Parameter,
   type ParameterRange,
   type Quantity,
@@ -145,7 +145,7 @@ function parseValues(name: string, pathCount: number, text: string): Value[] | P
       `--set ${name}: the list has ${parts.length} values, but the limit is ${VALUES_MAX}; list fewer`,
     );
   const values = parts.map((part) => parseValue(name, pathCount, part));
-  const keys = values.map(({ raw }) => keyOfRaw(raw));
+  const keys = values.map(({ raw }) => canonicalValueKey(raw));
   const repeated = values.find((_, i) => keys.indexOf(keys[i]) < i);
   if (repeated !== undefined)
     throw new UsageError(`--set ${name}: ${shown(repeated.text)} is listed twice; remove the duplicate`);

@@ -5,7 +5,7 @@
 
 import type { ReplicationRunner } from "../../../workers/task.ts";
 import { type BranchPlan, sharedPlan } from "../../engine/rare-events/branch-plan.ts";
-import { lastingFindingsOf, sharedFindings } from "../../engine/rare-events/lasting-effects.ts";
+import { findingsFromSimilarModels, lastingFindingsOf } from "../../engine/rare-events/lasting-effects.ts";
 import { isMemoryless } from "../../engine/rare-events/memoryless.ts";
 import { sourceClasses } from "../../engine/rare-events/source-classes.ts";
 import type { Model } from "../../model/model.ts";
@@ -147,7 +147,7 @@ export class SweepPilots {
     );
     const classes = sourceClasses(model);
     const { effects: _, ...plan } = sharedPlan(plansOf(alike.length > 0 ? alike : forced), classes, model);
-    const { effects } = sharedFindings(plansOf(this.#ofStructure(point)), classes, model);
+    const { effects } = findingsFromSimilarModels(plansOf(this.#ofStructure(point)), classes, model);
     return { ...plan, ...lastingFindingsOf([], effects) };
   }
 

@@ -51,7 +51,7 @@ export interface PointResult {
   readonly services: readonly PointService[];
   /**
    * The size of each nonempty group of replications. Sensitivity measures use these groups to estimate
-   * sampling error. Replication r belongs to group r modulo `GROUPS`.
+   * sampling error. Replication r belongs to group r modulo `REPLICATION_GROUPS`.
    */
   readonly groupCounts: Float64Array;
   /**
@@ -81,7 +81,7 @@ export interface DesignFindings {
 
 export interface PointService extends ServiceEstimates {
   /**
-   * The service's mean downtime, in seconds per year, in each of the `GROUPS` batches into which the
+   * The service's mean downtime, in seconds per year, in each of the `REPLICATION_GROUPS` batches into which the
    * replications are divided.
    */
   readonly groupMeans: GroupMeans;
@@ -100,7 +100,7 @@ export const EMPTY_POINT_RESULT: PointResult = {
  * groups lets sensitivity measures separate sampling error from real effects. Replication r belongs to group
  * r modulo this number.
  */
-export const GROUPS = 30;
+export const REPLICATION_GROUPS = 30;
 
 /**
  * The maximum number of outages kept per service, at 56 bytes each. A sweep with `--select` holds the records
@@ -201,8 +201,9 @@ export class PointRecord implements PointObservations {
   result(confidence: number, common = Infinity): PointResult {
     if (this.#replications === 0) return EMPTY_POINT_RESULT;
     const grouped = Math.min(common, this.#replications);
-    const groupCounts = new Float64Array(Math.min(GROUPS, grouped));
-    for (let replication = 0; replication < grouped; replication++) groupCounts[replication % GROUPS]++;
+    const groupCounts = new Float64Array(Math.min(REPLICATION_GROUPS, grouped));
+    for (let replication = 0; replication < grouped; replication++)
+      groupCounts[replication % REPLICATION_GROUPS]++;
     const numbers = this.#watched.map(({ index }) => index);
     const recordOf = (service: number) => this.#records.of(service);
     const unavailability = this.#unavailabilities(confidence);
@@ -257,7 +258,7 @@ function groupMeans(
     .values()
     .subarray(0, replications)
     .forEach((share, replication) => {
-      sums[replication % GROUPS] += share;
+      sums[replication % REPLICATION_GROUPS] += share;
     });
   return sums.map((sum, group) => (sum / counts[group]) * YEAR);
 }

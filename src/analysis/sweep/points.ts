@@ -1,7 +1,7 @@
 /** Builds and validates the models for the design points of a sweep. */
 
 import { slosOf } from "../../metrics/definitions/service/thresholds.ts";
-import { compileFixed, type Resolved, ScenarioError } from "../../scenario/index.ts";
+import { compileAtChosenValues, type Resolved, ScenarioError } from "../../scenario/index.ts";
 import { readReferencedText } from "../../scenario/load/files.ts";
 import { readWithOverrides } from "../../scenario/load/load.ts";
 import { parsePath, pathText, valueAt } from "../../scenario/paths.ts";
@@ -10,7 +10,14 @@ import { UsageError } from "../../usage-error.ts";
 import { InputDifferences, type VaryingInput } from "../study/design-inputs.ts";
 import { candidateOf, isLongRun, type SweepCandidate } from "./candidates.ts";
 import { type DesignMatrix, overridesOfPoint, pointText } from "./design.ts";
-import { isRange, keyOfRaw, type Parameter, quantityOf, type RawValue, type Value } from "./parameter.ts";
+import {
+  canonicalValueKey,
+  isRange,
+  type Parameter,
+  quantityOf,
+  type RawValue,
+  type Value,
+} from "./parameter.ts";
 import { rawText } from "./parse-parameters.ts";
 import { isScenarioParameter, scenarioIndexOf } from "./scenarios.ts";
 import { structureKey } from "./structure-key.ts";
@@ -79,7 +86,9 @@ export function withoutBaselineValues(
   return parameters.map((parameter, i) => {
     const { name, values } = parameter;
     if (isRange(values)) return parameter;
-    const others = values.filter(({ raw }) => keyOfRaw(raw) !== keyOfRaw(baselineValues[i]?.raw));
+    const others = values.filter(
+      ({ raw }) => canonicalValueKey(raw) !== canonicalValueKey(baselineValues[i]?.raw),
+    );
     if (others.length > 0) return { ...parameter, values: others };
     throw new UsageError(
       `--set ${name}: ${baselineValues[i]?.text} is already the baseline value; specify a different value`,
@@ -120,7 +129,7 @@ export function checkPoints(
     try {
       const scenario = scenarioOf(number);
       varied.add(scenario.values);
-      const model = compileFixed(scenario);
+      const model = compileAtChosenValues(scenario);
       structures.push(structureKey(model));
       return [candidateOf(model)];
     } catch (error) {

@@ -10,8 +10,8 @@ import { formatCount } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { DesignPoint } from "./design.ts";
-import { inScenarioCase } from "./heading-paths.ts";
-import { keyOfRaw, type Parameter } from "./parameter.ts";
+import { withScenarioSpelling } from "./heading-paths.ts";
+import { canonicalValueKey, type Parameter } from "./parameter.ts";
 import { parsePathText, parseValue } from "./parse-parameters.ts";
 
 /** Matches a number or a range with a comma, which can also be a separator of thousands, as in 1,500. */
@@ -57,7 +57,7 @@ export function readDesigns(text: string, file: string, raw: unknown): DesignTab
     if (cell.trim() === "")
       throw refusal(header.offsets[i], "this column has no scenario path; with pandas, pass index=False");
     const path = at(header.offsets[i], () => parsePathText(cell.trim()));
-    return at(header.offsets[i], () => parsePathText(pathText(inScenarioCase(parsePath(path), raw))));
+    return at(header.offsets[i], () => parsePathText(pathText(withScenarioSpelling(parsePath(path), raw))));
   });
   const repeated = names.findIndex((name, i) => names.indexOf(name) < i);
   if (repeated >= 0)
@@ -75,7 +75,7 @@ export function readDesigns(text: string, file: string, raw: unknown): DesignTab
     const point = names.map((name, i) =>
       cells[i].trim() === "" ? undefined : at(offsets[i], () => parseValue(name, 1, cells[i].trim())),
     );
-    const key = keyOfRaw(point.map((value) => value?.raw));
+    const key = canonicalValueKey(point.map((value) => value?.raw));
     if (lines.has(key)) throw refusal(offsets[0], `this design repeats line ${lines.get(key)}; remove it`);
     lines.set(key, line);
     return point;

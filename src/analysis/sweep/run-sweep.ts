@@ -31,7 +31,7 @@ import { type PointRunner, simulatePoints, simulateShard } from "./simulate-poin
 import { stageRuleOf } from "./stages.ts";
 import { scenarioFolders, writeScenarios, writeTables } from "./store.ts";
 import type { SimulatedPoint } from "./tables.ts";
-import { withUnseenDoubts } from "./unseen-doubts.ts";
+import { undecidedIfUnseenFailuresMatter } from "./unseen-doubts.ts";
 
 /**
  * The default number of replications per design point under importance sampling, where each replication is
@@ -281,7 +281,7 @@ async function simulateToSelect(
   const results = records.map((record, point) =>
     checks.checked(point, designs[point], record.result(confidence)),
   );
-  return { results, choice: withUnseenDoubts(selector.choice(), results) };
+  return { results, choice: undecidedIfUnseenFailuresMatter(selector.choice(), results) };
 }
 
 function sensitivitiesOf(

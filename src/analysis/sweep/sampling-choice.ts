@@ -18,7 +18,7 @@ export interface SamplingChoice {
 }
 
 /** Returns the plan that the options select. Throws a UsageError if they conflict. */
-export function planOf(options: SamplingChoice, hasTable: boolean): SweepPlan {
+export function sweepPlanFromOptions(options: SamplingChoice, hasTable: boolean): SweepPlan {
   const { latin, morris, sobol, oneAtATime, select, indifference } = options;
   const designs = Object.entries({ latin, morris, sobol, "one-at-a-time": oneAtATime || undefined })
     .filter(([, value]) => value !== undefined)

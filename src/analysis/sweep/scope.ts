@@ -3,13 +3,13 @@ import { formatCount } from "../../text/format/format.ts";
 import { joined } from "../../text/format/joined.ts";
 import { quantityIn } from "../study/design-inputs.ts";
 
-export interface ValuedDesign {
+export interface DesignValues {
   /** The value of each parameter as written, or undefined if the design does not set it. */
   readonly values: readonly (string | undefined)[];
 }
 
 /** A phrase that describes a subset of a sweep's designs by their parameter values. */
-export interface Scope {
+export interface DesignSubsetPhrase {
   /** A phrase such as "with platform=openstack", or "in 2 of the 6 designs with platform=openstack". */
   readonly text: string;
   /** Whether the phrase identifies exactly which designs are meant. */
@@ -40,9 +40,9 @@ const SEARCHED_MAX = 100;
  */
 export function scopeOf(
   names: readonly string[],
-  all: readonly ValuedDesign[],
-  some: readonly ValuedDesign[],
-): Scope {
+  all: readonly DesignValues[],
+  some: readonly DesignValues[],
+): DesignSubsetPhrase {
   if (some.length === all.length) return { text: "in every design", isExact: true };
   const space = new DesignSpace(names, all);
   const enclosing = space.enclosing(some);
@@ -60,11 +60,11 @@ function withText(conditions: readonly Condition[]): string {
 
 class DesignSpace {
   readonly #names: readonly string[];
-  readonly #all: readonly ValuedDesign[];
+  readonly #all: readonly DesignValues[];
   /** The distinct values of each parameter, in ascending order if all are numeric. */
   readonly #levels: readonly { readonly values: (string | undefined)[]; readonly isNumeric: boolean }[];
 
-  constructor(names: readonly string[], all: readonly ValuedDesign[]) {
+  constructor(names: readonly string[], all: readonly DesignValues[]) {
     this.#names = names;
     this.#all = all;
     this.#levels = names.map((_, parameter) => {
@@ -76,7 +76,7 @@ class DesignSpace {
     });
   }
 
-  matching(conditions: readonly Condition[]): ValuedDesign[] {
+  matching(conditions: readonly Condition[]): DesignValues[] {
     return this.#all.filter((design) =>
       conditions.every(({ parameter, values }) => values.has(design.values[parameter])),
     );
@@ -86,7 +86,7 @@ class DesignSpace {
    * Returns the conditions that all of `designs` meet, leaving out any condition that the others make
    * redundant.
    */
-  enclosing(designs: readonly ValuedDesign[]): Condition[] {
+  enclosing(designs: readonly DesignValues[]): Condition[] {
     const conditions = this.#names.flatMap(
       (_, parameter) =>
         this.#condition(parameter, new Set(designs.map(({ values }) => values[parameter]))) ?? [],
@@ -98,7 +98,7 @@ class DesignSpace {
   /**
    * Returns a few sets of conditions that together match exactly `designs`, if a greedy search finds them.
    */
-  alternatives(designs: readonly ValuedDesign[]): Condition[][] | undefined {
+  alternatives(designs: readonly DesignValues[]): Condition[][] | undefined {
     if (this.#all.length > SEARCHED_MAX) return undefined;
     const wanted = new Set(designs);
     const fits = (conditions: readonly Condition[]): boolean =>
@@ -129,8 +129,8 @@ class DesignSpace {
    * while `fits` still accepts them.
    */
   #grown(
-    seed: ValuedDesign,
-    others: readonly ValuedDesign[],
+    seed: DesignValues,
+    others: readonly DesignValues[],
     fits: (conditions: readonly Condition[]) => boolean,
   ): Condition[] {
     let conditions = withoutNeedless(this.enclosing([seed]), fits);

@@ -7,7 +7,7 @@ import { designsTable } from "../study/designs-table.ts";
 import type { StudyRows } from "../study/tables.ts";
 import type { Parameter } from "./parameter.ts";
 import { isScenarioParameter } from "./scenarios.ts";
-import { POINT, SCENARIO_COLUMN, type SimulatedPoint } from "./tables.ts";
+import { POINT_COLUMN, SCENARIO_COLUMN, type SimulatedPoint } from "./tables.ts";
 
 export function studyRows(
   parameters: readonly Parameter[],
@@ -20,7 +20,7 @@ export function studyRows(
     point: point.number,
     ...(hasScenarios && { [SCENARIO_COLUMN.name]: point.values[0]?.text ?? null }),
   }));
-  const keyColumns = [...DESIGNS.columns, POINT, ...(hasScenarios ? [SCENARIO_COLUMN] : [])];
+  const keyColumns = [...DESIGNS.columns, POINT_COLUMN, ...(hasScenarios ? [SCENARIO_COLUMN] : [])];
   return {
     designs: designsTable(keys, inputs, keyColumns, Infinity),
     metrics: metricsOf(points),

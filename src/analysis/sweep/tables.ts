@@ -31,7 +31,7 @@ export interface SimulatedPoint extends PointResult {
   readonly candidate: SweepCandidate;
 }
 
-export const POINT: Column = {
+export const POINT_COLUMN: Column = {
   name: "point",
   type: "uint32",
   description: "Number of the design, starting at 0.",
@@ -78,7 +78,7 @@ export function sweepTable(parameters: readonly Parameter[], points: readonly Si
     file: SWEEP_FILE,
     description: "One service in one design of a sweep: the parameter values and the estimates.",
     columns: [
-      POINT,
+      POINT_COLUMN,
       SERVICE,
       ...parameters.flatMap((parameter, i) => parameterColumns(parameter, i, unitOf(points, i))),
       ...RESULT_COLUMNS,

@@ -7,7 +7,10 @@ import type { PointResult } from "./point-record.ts";
 import type { SweepChoice } from "./selector.ts";
 
 /** Returns `choice`, but undecided if unseen failures could make the selected design the wrong one. */
-export function withUnseenDoubts(choice: SweepChoice, results: readonly PointResult[]): SweepChoice {
+export function undecidedIfUnseenFailuresMatter(
+  choice: SweepChoice,
+  results: readonly PointResult[],
+): SweepChoice {
   const { selected, goal, statuses } = choice;
   if (selected === undefined) return choice;
   if (mayMissSlo(results[selected]))

@@ -3,14 +3,14 @@
 import { hasObjective } from "../../model/services.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { unequalCapacityWarnings } from "../../warnings/unequal-capacity.ts";
-import { kindOf, statementOf, toWarning, type Warning } from "../../warnings/warning.ts";
+import { kindOf, toWarning, type Warning, warningGroupKey } from "../../warnings/warning.ts";
 import type { SweepCandidate } from "./candidates.ts";
 import type { DesignMatrix } from "./design.ts";
 import type { DesignFindings } from "./point-record.ts";
-import { scopeOf, type ValuedDesign } from "./scope.ts";
+import { type DesignValues, scopeOf } from "./scope.ts";
 import { SENSITIVITY_REPLICATIONS_MIN } from "./sensitivity.ts";
 
-export interface CheckedDesign extends ValuedDesign, DesignFindings {
+export interface CheckedDesign extends DesignValues, DesignFindings {
   readonly number: number;
 }
 
@@ -42,7 +42,7 @@ function subjectOf(warning: Warning): string {
   // take down.
   const named = typeof points === "number" ? parts.slice(0, points + 1) : parts[0];
   const subject = location?.path ?? path ?? setting ?? gap ?? cause ?? named;
-  return JSON.stringify([statementOf(warning), subject, platform, recovered]);
+  return JSON.stringify([warningGroupKey(warning), subject, platform, recovered]);
 }
 
 /**

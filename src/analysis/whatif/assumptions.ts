@@ -15,7 +15,7 @@ export type Simulate = (site: LiveSite, indexes: readonly number[]) => (Outcome 
  * Returns the `cautious` outcomes with every harm that depends on an assumption turned into a gap. The
  * assumptions are lifted cumulatively, so that a harm that depends on several of them is found too.
  */
-export function withoutAssumedHarms(
+export function reportAssumedOutagesAsGaps(
   site: LiveSite,
   cautious: readonly Outcome[],
   simulate: Simulate,

@@ -7,7 +7,7 @@ import { grouped } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
 import { UNSAFE_KINDS, type WhatIfCheck } from "./answer.ts";
 import type { Outcome } from "./combine.ts";
-import { drainedBy, type WhatIfQuestion } from "./probe.ts";
+import { drainTargetsOf, type WhatIfQuestion } from "./probe.ts";
 import type { LiveSite, SiteClusterFacts, SiteGap } from "./site.ts";
 
 /**
@@ -23,7 +23,7 @@ export function checkScopeOf(
   { model, clusters }: LiveSite,
   questions: readonly WhatIfQuestion[],
 ): CheckScope {
-  const targets = questions.flatMap((question) => [...drainedBy(question), ...question.failures]);
+  const targets = questions.flatMap((question) => [...drainTargetsOf(question), ...question.failures]);
   const named = new Set(
     targets.flatMap(({ hosts, datastore }) => [
       ...hosts.map((host) => model.hosts[host].cluster),
@@ -33,7 +33,7 @@ export function checkScopeOf(
   return {
     // A target without hosts, such as a switch or a power feed, can affect any cluster, so all are in scope.
     clusters: named.size === 0 ? clusters : clusters.filter((_, cluster) => named.has(cluster)),
-    hasDrains: questions.some((question) => drainedBy(question).length > 0),
+    hasDrains: questions.some((question) => drainTargetsOf(question).length > 0),
   };
 }
 

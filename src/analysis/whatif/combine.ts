@@ -10,7 +10,7 @@ import {
   type WhatIfVerdict,
   type WhatIfWorkload,
 } from "./answer.ts";
-import { drainedBy, type SeedDrain, type SeedOutcome, type WhatIfQuestion } from "./probe.ts";
+import { drainTargetsOf, type SeedOutcome, type SimulatedDrain, type WhatIfQuestion } from "./probe.ts";
 import type { SiteGap } from "./site.ts";
 
 /** Matches the services that everything may need, such as DNS, even if the exports show no call to them. */
@@ -25,7 +25,7 @@ export interface Outcome extends Pick<WhatIfAnswer, "drains" | "findings" | "wor
 
 export function combinedOutcome(question: WhatIfQuestion, outcomes: readonly SeedOutcome[]): Outcome {
   return {
-    drains: drainedBy(question).map(({ name }, i) =>
+    drains: drainTargetsOf(question).map(({ name }, i) =>
       combinedDrain(
         name,
         outcomes.map((outcome) => outcome.drains[i]),
@@ -59,7 +59,7 @@ function medianOf<T>(sorted: readonly T[]): T {
   return sorted[Math.floor(sorted.length / 2)];
 }
 
-function combinedDrain(name: string, drains: readonly SeedDrain[]): WhatIfAnswer["drains"][number] {
+function combinedDrain(name: string, drains: readonly SimulatedDrain[]): WhatIfAnswer["drains"][number] {
   const finished = drains
     .map(({ seconds }) => seconds)
     .filter(Number.isFinite)

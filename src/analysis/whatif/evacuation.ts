@@ -21,7 +21,11 @@ export function stopUnmovedVms({ site, simulation }: ProbeState, host: number): 
  * Puts the VMs of `host` in another order for each `replication`, where no export gives the order in which
  * they migrate or restart. Six replications try every order of three VMs.
  */
-export function varyOrder({ site, simulation }: ProbeState, host: number, replication: number): void {
+export function permuteEvacuationOrder(
+  { site, simulation }: ProbeState,
+  host: number,
+  replication: number,
+): void {
   const { model, state } = simulation.context;
   if (!site.clusters[model.hosts[host].cluster].isOrderUnknown) return;
   const vms = state.instancesOn(host);

@@ -72,7 +72,7 @@ function exposureOf(
   when: string,
 ): WhatIfFinding | undefined {
   const up = members.filter((member) => isUp(probe, member));
-  // A set that is already down gets no exposure, because `harmFindings` reports its outage.
+  // A set that is already down gets no exposure, because `outageFindings` reports its outage.
   if (up.length < need) return undefined;
   const remaining = up.filter((member) => !isDrained(probe, member));
   const time = remaining.length < up.length ? "once the drained nodes are off" : when;

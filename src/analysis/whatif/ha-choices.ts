@@ -4,7 +4,7 @@
  */
 import { NONE } from "../../kernel/none.ts";
 import type { ProbeState } from "./probe-state.ts";
-import { wordedRefusal } from "./reasons.ts";
+import { describeRefusal } from "./reasons.ts";
 import type { SiteGap } from "./site.ts";
 
 export function haChoiceGaps(probe: ProbeState): SiteGap[] {
@@ -15,7 +15,7 @@ export function haChoiceGaps(probe: ProbeState): SiteGap[] {
       const text = `HA may find no node for ${name} that has the highest priority and satisfies its rules.`;
       return { text, check: "rules", instances: [vm], isHaChoice: true };
     }
-    const { singular, check } = wordedRefusal(probe, vm, host, { reason, rule: NONE });
+    const { singular, check } = describeRefusal(probe, vm, host, { reason, rule: NONE });
     const problem = check === "capacity" ? "may lack the memory for it" : singular;
     return {
       text: `HA may move ${name} to ${site.hosts[host].name}, which ${problem}. By default, HA chooses only by priority and by the number of guests.`,

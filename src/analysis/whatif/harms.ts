@@ -16,7 +16,7 @@ const NOTABLE_PAUSE_MIN = 1;
  * Returns the outages of quorums, then of services, and then of single pods and VMs. `residents` are the
  * instances that were on the drained hosts.
  */
-export function harmFindings(probe: ProbeState, residents: ReadonlySet<number>): WhatIfFinding[] {
+export function outageFindings(probe: ProbeState, residents: ReadonlySet<number>): WhatIfFinding[] {
   const ofInstances = [...disturbedInstances(probe)].flatMap((instance) =>
     probe.site.instances[instance]?.workload
       ? harmsToPod(probe, instance, residents.has(instance))
@@ -176,7 +176,10 @@ function isNode({ simulation }: ProbeState, vm: number): boolean {
 }
 
 /** Returns a finding for each VM that has lost one of the failed datastores. */
-export function harmsOfDatastores({ site }: ProbeState, failures: readonly SiteTarget[]): WhatIfFinding[] {
+export function lostDatastoreFindings(
+  { site }: ProbeState,
+  failures: readonly SiteTarget[],
+): WhatIfFinding[] {
   return failures.flatMap(({ name, datastore }) =>
     (datastore?.instances ?? []).map((vm) => ({
       ...finding(

@@ -3,7 +3,7 @@
  * simulates both the worse (cautious) and the better (lenient) case.
  */
 import type { Cluster } from "../../model/clusters.ts";
-import { type Simulate, withoutAssumedHarms, withPossibleExposures } from "./assumptions.ts";
+import { reportAssumedOutagesAsGaps, type Simulate, withPossibleExposures } from "./assumptions.ts";
 import { BARE_PODS_CHECK } from "./blockers.ts";
 import { combinedOutcome, findingKey, type Outcome } from "./combine.ts";
 import { type SeedOutcome, SiteProbe, type WhatIfQuestion } from "./probe.ts";
@@ -132,7 +132,7 @@ function settled(site: LiveSite, questions: readonly WhatIfQuestion[], plan: Sim
     const steps = simulated(lenient, questions.slice(0, Math.max(...indexes) + 1), quiet);
     return indexes.map((i) => steps[i]);
   };
-  const outcomes = withoutAssumedHarms(site, simulated(site, questions, plan), simulate);
+  const outcomes = reportAssumedOutagesAsGaps(site, simulated(site, questions, plan), simulate);
   const failing = [...outcomes.keys()].filter((i) => questions[i].failures.length > 0);
   return withPossibleExposures(site, outcomes, failing, simulate);
 }

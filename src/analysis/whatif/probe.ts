@@ -7,10 +7,10 @@ import { HOUR } from "../../text/units.ts";
 import type { WhatIfFinding, WhatIfWorkload } from "./answer.ts";
 import { mayBlock } from "./blocking.ts";
 import { contradictionGaps } from "./contradictions.ts";
-import { varyOrder } from "./evacuation.ts";
+import { permuteEvacuationOrder } from "./evacuation.ts";
 import { exposureFindings } from "./exposures.ts";
 import { haChoiceGaps } from "./ha-choices.ts";
-import { harmFindings, harmsOfDatastores } from "./harms.ts";
+import { lostDatastoreFindings, outageFindings } from "./harms.ts";
 import { type HostDrain, machineKindOf, REBOOT_TIME, SiteOperator } from "./operator.ts";
 import { type ProbeModel, probeModel } from "./probe-model.ts";
 import type { ProbeState } from "./probe-state.ts";
@@ -23,7 +23,7 @@ import {
   sharedCapacityGaps,
   unreadyPodGaps,
 } from "./relevant-gaps.ts";
-import { brokenHostFindings, remarkFindings, waitingReplicaFindings } from "./remarks.ts";
+import { brokenHostFindings, informationalFindings, waitingReplicaFindings } from "./remarks.ts";
 import { exceededReserves } from "./reserves.ts";
 import type { LiveSite, SiteGap, SiteTarget, SiteWorkload } from "./site.ts";
 import { slowStartGaps } from "./slow-starts.ts";
@@ -39,12 +39,12 @@ export interface WhatIfQuestion {
 }
 
 /** Returns all that a question drains, in the order of its answer's `drains`. */
-export function drainedBy({ drains, reboots = [] }: WhatIfQuestion): SiteTarget[] {
+export function drainTargetsOf({ drains, reboots = [] }: WhatIfQuestion): SiteTarget[] {
   return [...drains, ...reboots];
 }
 
 /** The outcome of one drain with one seed. */
-export interface SeedDrain {
+export interface SimulatedDrain {
   /** The seconds that it takes, or Infinity if it is blocked. */
   readonly seconds: number;
   readonly mayBeBlocked: boolean;
@@ -53,7 +53,7 @@ export interface SeedDrain {
 
 /** The outcome of one question with one seed. */
 export interface SeedOutcome {
-  readonly drains: readonly SeedDrain[];
+  readonly drains: readonly SimulatedDrain[];
   readonly findings: readonly WhatIfFinding[];
   readonly workloads: ReadonlyMap<SiteWorkload, WhatIfWorkload>;
   /** The gaps that could change the outcome. */
@@ -175,7 +175,7 @@ export class SiteProbe {
    */
   #step(question: WhatIfQuestion, doubts: SiteGap[]): SeedOutcome {
     const probe = this.#state;
-    const targets = drainedBy(question);
+    const targets = drainTargetsOf(question);
     const residentsOf = new Map(
       targets.flatMap(({ hosts }) =>
         hosts.map((host) => [host, this.#simulation.context.state.instancesOn(host)]),
@@ -187,7 +187,7 @@ export class SiteProbe {
     const freeBefore = freeCapacityOf(probe);
     const start = this.#operator.now;
     for (const host of new Set([...targets, ...question.failures].flatMap(({ hosts }) => hosts)))
-      varyOrder(probe, host, this.#replication);
+      permuteEvacuationOrder(probe, host, this.#replication);
 
     const { drains, off, waiting, exposedMeanwhile } = this.#act(question);
 
@@ -198,7 +198,7 @@ export class SiteProbe {
     const reserves = exceededReserves(this.#site, lost);
     const touched = { drains: targets, failures: question.failures };
     const relevant = relevantGaps(probe, [...this.#site.gaps, ...doubts], touched, new Set(residents));
-    const harms = harmFindings(probe, new Set(residents));
+    const harms = outageFindings(probe, new Set(residents));
     const gaps = [
       ...relevant.filter(({ isRemark }) => !isRemark),
       ...reserves.gaps,
@@ -216,7 +216,7 @@ export class SiteProbe {
         ...[...drains.values()].flatMap(({ findings }) => findings),
         ...reserves.findings,
         ...harms,
-        ...harmsOfDatastores(probe, question.failures),
+        ...lostDatastoreFindings(probe, question.failures),
         ...exposed,
         ...exposedMeanwhile.filter(({ subject }) => !exposed.some((other) => other.subject === subject)),
         ...waitingReplicaFindings(
@@ -224,7 +224,7 @@ export class SiteProbe {
           waiting.filter((replica) => this.#isRunning(replica)),
         ),
         ...brokenHostFindings(probe, off),
-        ...remarkFindings(probe, residents, relevant),
+        ...informationalFindings(probe, residents, relevant),
       ],
       workloads: this.#affectedWorkloads(residents, readyBefore),
       gaps,
@@ -285,7 +285,7 @@ export class SiteProbe {
     drains: ActionLog["drains"],
     residentsOf: ReadonlyMap<number, readonly number[]>,
     gaps: readonly SiteGap[],
-  ): SeedDrain {
+  ): SimulatedDrain {
     const { instances } = this.#site;
     const residents = new Set(hosts.flatMap((host) => residentsOf.get(host) ?? []));
     const scope = { hosts, residents, allResidents: [...residentsOf.values()].flat() };

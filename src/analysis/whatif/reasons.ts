@@ -3,7 +3,7 @@
  * pod or VM, such as "stays Pending: 2 nodes lack memory, 1 is cordoned".
  */
 import type { CheckName } from "../../catalog/checks/index.ts";
-import { type HostRefusal, lackRefusal, stateRefusal } from "../../catalog/checks/refusal.ts";
+import { type HostRefusal, refusalForLackOf, refusalForState } from "../../catalog/checks/refusal.ts";
 import { POD_PENDING } from "../../engine/mechanisms/kubernetes/pod-table.ts";
 import { DEFAULT_PLACEMENT, restartOptionsOf } from "../../engine/mechanisms/placement/options.ts";
 import type { RefusedPlacement } from "../../engine/mechanisms/placement/placement.ts";
@@ -87,7 +87,7 @@ function nodeRefusals({ site, simulation }: ProbeState, replica: number): HostRe
     // The simulation represents every closed node as cordoned, so the real reason, such as a taint, comes
     // from the exports.
     const { closed } = site.hosts[node];
-    if (refusal === "cordoned" && closed) return stateRefusal(closed);
+    if (refusal === "cordoned" && closed) return refusalForState(closed);
     if (refusal === "not permitted" && site.instances[replica]?.outOfReach?.has(node))
       return { singular: refusalText("volume", false), plural: refusalText("volume", true) };
     const resource = refusal === "resource" ? pods.lackingResource(pod, node) : undefined;
@@ -114,7 +114,7 @@ export function whyNoHostTakes(
   const refused = others.flatMap((host) => simulation.mechanisms.placement.refusal(vm, host, options) ?? []);
   if (refused.length < others.length) return undefined;
   if (refused.some(({ reason }) => reason === "affinity rule")) return whyNotTogether(probe, vm, move);
-  const refusals = refused.map((refusal, i) => wordedRefusal(probe, vm, others[i], refusal));
+  const refusals = refused.map((refusal, i) => describeRefusal(probe, vm, others[i], refusal));
   return {
     messageSuffix: `has nowhere to run: ${summaryOf("other host", refusals)}`,
     checks: [...new Set(refusals.map(({ check }) => check))],
@@ -143,14 +143,17 @@ function whyNotTogether(
 }
 
 /** Words the engine's reason with the names and the checks of the exports. */
-export function wordedRefusal(
+export function describeRefusal(
   { site, simulation }: ProbeState,
   vm: number,
   host: number,
   { reason, rule }: RefusedPlacement,
 ): CheckedRefusal {
   const { model, state } = simulation.context;
-  const is = (condition: string, check: CheckName): CheckedRefusal => ({ ...stateRefusal(condition), check });
+  const is = (condition: string, check: CheckName): CheckedRefusal => ({
+    ...refusalForState(condition),
+    check,
+  });
   switch (reason) {
     case "out of service":
       return is(site.hosts[host].closed ?? reason, "host-state");
@@ -175,7 +178,7 @@ export function wordedRefusal(
     }
     case "too few threads": {
       const { threads } = state.groupOf(vm).minimumHost;
-      return { ...lackRefusal(`the ${threads} CPU threads that it needs`), check: "width" };
+      return { ...refusalForLackOf(`the ${threads} CPU threads that it needs`), check: "width" };
     }
     case "too little memory":
       return {

@@ -16,7 +16,7 @@ const NAMES_MAX = 3;
  * Returns the findings that do not affect the verdict. `residents` are the instances that were on the drained
  * hosts, and `gaps` are the gaps relevant to the question.
  */
-export function remarkFindings(
+export function informationalFindings(
   probe: ProbeState,
   residents: readonly number[],
   gaps: readonly SiteGap[],

@@ -3,7 +3,7 @@
  * assumes. The observed time is no proof, because it can include an image pull or the setup of a node.
  */
 import { valueAt } from "../../kernel/distributions.ts";
-import { partsUnder } from "../../model/structure/terms.ts";
+import { transitiveDependencies } from "../../model/structure/terms.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import type { WhatIfFinding } from "./answer.ts";
 import { workloadNameOf } from "./harms.ts";
@@ -30,7 +30,9 @@ export function slowStartGaps({ site, recorder }: ProbeState, harms: readonly Wh
   return [...site.services].flatMap(([index, name]): SiteGap | [] => {
     const harm = interruptions.get(name);
     if (typeof harm?.down_s !== "number") return [];
-    const needed = partsUnder(model, { kind: "service", index }).filter(({ kind }) => kind === "instance");
+    const needed = transitiveDependencies(model, { kind: "service", index }).filter(
+      ({ kind }) => kind === "instance",
+    );
     const slowest = slow.find(({ replica }) => needed.some((part) => part.index === replica));
     if (slowest === undefined) return [];
     const { pod, seconds, excess } = slowest;

@@ -10,10 +10,10 @@
  * - `{ gap }`: the simulation ignores it, and the import reports the gap with that public name.
  * - "gaps": the import reports each kind of fault as a gap of its own.
  */
-export type SimulatedAs = "obeyed" | "momentary" | "gaps" | { readonly gap: string };
+export type CheckTreatment = "obeyed" | "momentary" | "gaps" | { readonly gap: string };
 
 /** Marks a check that only `whatif` applies. The import lists the affected VMs in a gap of this name. */
-export const UNSIMULATED: SimulatedAs = { gap: "unsimulated-checks" };
+export const UNSIMULATED: CheckTreatment = { gap: "unsimulated-checks" };
 
 export interface CheckDefinition {
   /** What the check is about, as a short noun phrase such as "CD drives". */
@@ -25,7 +25,7 @@ export interface CheckDefinition {
   /** The vendor's name for the refusal, or where the vendor describes it. */
   readonly source: string;
   /** How a yearly simulation treats the check. Every check of a hypervisor has this field. */
-  readonly simulation?: SimulatedAs;
+  readonly simulation?: CheckTreatment;
   /** True if the check cannot change the outcome of a failure. */
   readonly isDrainOnly?: boolean;
 }

@@ -5,11 +5,11 @@ export interface HostRefusal {
 }
 
 /** Returns the refusal "is `state`" with its plural, such as "is cordoned" and "are cordoned". */
-export function stateRefusal(state: string): HostRefusal {
+export function refusalForState(state: string): HostRefusal {
   return { singular: `is ${state}`, plural: `are ${state}` };
 }
 
 /** Returns the refusal "lacks `thing`" with its plural. */
-export function lackRefusal(thing: string): HostRefusal {
+export function refusalForLackOf(thing: string): HostRefusal {
   return { singular: `lacks ${thing}`, plural: `lack ${thing}` };
 }

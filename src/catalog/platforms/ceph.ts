@@ -2,7 +2,7 @@
 import { assumed, type SourcedDefault, sourced } from "../sourced-default.ts";
 import type { PlatformDatastore } from "./platform.ts";
 import { BACKUP_RESTORE_TIME } from "./server.ts";
-import { DATASTORE_SALVAGE, GRAY_HOSTS } from "./storage-faults.ts";
+import { DATASTORE_SALVAGE, GRAY_FAILURE_POLICY } from "./storage-faults.ts";
 import { CEPH_STRETCH } from "./stretched.ts";
 
 const OUT = "ceph src/common/options/mon.yaml.in mon_osd_down_out_interval";
@@ -45,7 +45,7 @@ export const cephDatastore = (
     maintenance,
     rebuildAfterWork,
     minIn: sourced("75%", "ceph src/common/options/mon.yaml.in mon_osd_min_in_ratio"),
-    ...GRAY_HOSTS,
+    ...GRAY_FAILURE_POLICY,
     flappingPause: sourced(
       "300s",
       "ceph src/common/options: mon_osd_adjust_heartbeat_grace extends the grace period of an OSD that keeps returning, by up to mon_osd_laggy_max_interval",

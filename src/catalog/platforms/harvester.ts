@@ -16,7 +16,7 @@ import {
   maxPods,
   memoryOverhead,
   NO_RESTART,
-  notReadyFor,
+  notReadyTimeoutOption,
 } from "./kubevirt.ts";
 import { longhornDatastore } from "./longhorn.ts";
 import type { Platform } from "./platform.ts";
@@ -78,7 +78,7 @@ export const harvester: Platform = {
         whenSilent: sourced("fence", `${NODE_DOWN}: the controller treats an unreachable node as failed`),
       },
       settings: {
-        after: notReadyFor(
+        after: notReadyTimeoutOption(
           sourced("195s", `${NODE_DOWN}: period 15 s and vmMigrationTimeout 180 s (1.6 and older: 300 s)`),
           "how long a node must be NotReady before it is marked out of service",
         ),

@@ -74,7 +74,7 @@ export const GRACE_PERIOD = option(
  * Returns an option for how long a node must be NotReady before it is declared dead. `otherwise` is its
  * default, and `meaning` is its description.
  */
-export const notReadyFor = (otherwise: SourcedDefault, meaning: string) =>
+export const notReadyTimeoutOption = (otherwise: SourcedDefault, meaning: string) =>
   option(otherwise, meaning, (seconds: number, tuned) => ({
     recovery: { deadAfter: notReady(tuned[GRACE], seconds) },
   }));
@@ -84,7 +84,7 @@ export const notReadyFor = (otherwise: SourcedDefault, meaning: string) =>
  * "fenced".
  */
 export const healthCheck = (action: string, after: SourcedDefault, minHealthy: SourcedDefault): Options => ({
-  after: notReadyFor(after, `how long a node must be NotReady before it is ${action}`),
+  after: notReadyTimeoutOption(after, `how long a node must be NotReady before it is ${action}`),
   minHealthy: option(
     minHealthy,
     `minimum percentage of healthy worker nodes; below it, no node is ${action}`,
@@ -189,7 +189,7 @@ export const FENCING: Choices = {
     },
     placement: memoryOverhead(0, "a pod without a VM has no hypervisor overhead"),
     settings: {
-      tolerationSeconds: notReadyFor(
+      tolerationSeconds: notReadyTimeoutOption(
         TOLERATION,
         "how long a pod stays on a NotReady node before it is evicted",
       ),

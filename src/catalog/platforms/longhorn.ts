@@ -5,7 +5,7 @@
 import { assumed, type SourcedDefault, sourced } from "../sourced-default.ts";
 import type { PlatformDatastore } from "./platform.ts";
 import { BACKUP_RESTORE_TIME } from "./server.ts";
-import { GRAY_HOSTS, VOLUME_SALVAGE } from "./storage-faults.ts";
+import { GRAY_FAILURE_POLICY, VOLUME_SALVAGE } from "./storage-faults.ts";
 
 const SETTING = "longhorn-manager, types/setting.go:";
 
@@ -44,7 +44,7 @@ export const longhornDatastore = (
     maintenance,
     restartsGuests,
     spreadsOverZones: sourced(true, `${SETTING} replica-zone-soft-anti-affinity`),
-    ...GRAY_HOSTS,
+    ...GRAY_FAILURE_POLICY,
     flappingPause: sourced(
       "0s",
       `${SETTING} engine-replica-timeout also applies to a replica that keeps failing`,

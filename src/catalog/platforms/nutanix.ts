@@ -22,7 +22,7 @@ import {
   RECOVERY_BY_RESPONDERS,
   RESPONDER_TIMES,
 } from "./server.ts";
-import { DATASTORE_SALVAGE, GRAY_HOSTS } from "./storage-faults.ts";
+import { DATASTORE_SALVAGE, GRAY_FAILURE_POLICY } from "./storage-faults.ts";
 
 const VMHA = "magander.se, Acropolis virtual machine high availability part II (2017)";
 const COMMUNITY_HA = "next.nutanix.com 39759, Virtual Machine High Availability (2021)";
@@ -175,7 +175,7 @@ export const nutanix: Platform = {
         rebuildsPerHost: assumed(10, `${HEALING}: 10 of 25 tasks per second`),
         resync: assumed("1m..10m", "only changed data is copied"),
         restore: BACKUP_RESTORE_TIME,
-        ...GRAY_HOSTS,
+        ...GRAY_FAILURE_POLICY,
         ...DATASTORE_SALVAGE,
         maintenance: assumed(
           "when-whole",

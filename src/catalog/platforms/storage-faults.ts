@@ -3,7 +3,7 @@ import { RATE_GUESSED, TIME_GUESSED } from "../plausible-ranges.ts";
 import { assumed } from "../sourced-default.ts";
 
 /** How a datastore and its operators react to a host that is flapping or very slow. */
-export const GRAY_HOSTS = {
+export const GRAY_FAILURE_POLICY = {
   flappingWithin: assumed(
     "10m",
     "the period in which Ceph counts an OSD's failures (osd_max_markdown_period)",

@@ -21,7 +21,7 @@ import {
   RECOVERY_BY_RESPONDERS,
   RESPONDER_TIMES,
 } from "./server.ts";
-import { GRAY_HOSTS, VOLUME_SALVAGE } from "./storage-faults.ts";
+import { GRAY_FAILURE_POLICY, VOLUME_SALVAGE } from "./storage-faults.ts";
 import { VSAN_STRETCH } from "./stretched.ts";
 
 const BOOK = "vSphere HA deep dive";
@@ -152,7 +152,7 @@ const VSAN_STORE: PlatformDatastore = {
     rebuildsPerHost: assumed(50, "number of components that a host resynchronizes concurrently"),
     resync: assumed("1m..10m", "only changed data is copied"),
     restore: BACKUP_RESTORE_TIME,
-    ...GRAY_HOSTS,
+    ...GRAY_FAILURE_POLICY,
     ...VOLUME_SALVAGE,
     maintenance: sourced(
       "while-available",

@@ -71,15 +71,15 @@ async function formatBatch(
   const { folder, isPublished, skipped, grid } = batch;
   const notRun = members.slice(runs.length).map(({ model }) => model.name);
   if (options.json) {
-    const { severalJson } = await import("../../report/json/side-by-side.ts");
+    const { severalRunsJson } = await import("../../report/json/side-by-side.ts");
     return jsonText({
-      ...severalJson(runs, notRun),
+      ...severalRunsJson(runs, notRun),
       batch_folder: folder,
       skipped,
       sensitivity: grid?.sensitivities ?? [],
     });
   }
-  const { severalOutput } = await import("../../report/views/compare/output.ts");
+  const { severalRunsOutput } = await import("../../report/views/compare/output.ts");
   const count = members.length;
   const isFew = count > 1 && count <= SIDE_BY_SIDE_MAX;
   const title = count === 1 ? "1 scenario" : `${count} scenarios${isFew ? " side by side" : ""}`;
@@ -88,7 +88,7 @@ async function formatBatch(
     ...(isPublished ? [`Combined tables (designs, metrics, causes, verdicts): ${folder}`] : []),
   ];
   const several = { title, finished: runs, differences: [], notRun, folder, grid };
-  return render(severalOutput(several, hints, options), options);
+  return render(severalRunsOutput(several, hints, options), options);
 }
 
 /**

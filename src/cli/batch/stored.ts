@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { entryExists } from "../../storage/folder/entries.ts";
 import { storedCommand } from "../../storage/folder/stored-command.ts";
-import { REQUEST_FILE, UNFINISHED } from "../../storage/run-folder.ts";
+import { REQUEST_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
 import { shellWord } from "../../text/shell-word.ts";
 import { UsageError } from "../../usage-error.ts";
 import { printNote } from "../running/print-error.ts";
@@ -19,7 +19,7 @@ export async function checkedBatchMemberFolders(folder: string): Promise<string[
   if (manifest.kind !== "batch") return [];
   const changed = changedScenarios(folder, manifest.batch);
   const command = `quorate resume ${shellWord(folder)}`;
-  if (entryExists(join(folder, UNFINISHED, REQUEST_FILE)))
+  if (entryExists(join(folder, UNFINISHED_FOLDER, REQUEST_FILE)))
     printNote(`The batch is unfinished, so its results are incomplete. To finish it: ${command}`);
   else if (changed.length > 0)
     printNote(
@@ -34,7 +34,7 @@ export async function checkedBatchMemberFolders(folder: string): Promise<string[
  */
 export async function refuseBatch(path: string): Promise<void> {
   if (storedCommand(path) !== "batch") return;
-  const { batchIn } = await import("../../analysis/batch/request.ts");
-  const [first] = batchIn(path)?.runs ?? [];
+  const { resumableBatchIn } = await import("../../analysis/batch/request.ts");
+  const [first] = resumableBatchIn(path)?.runs ?? [];
   throw new UsageError(`${path} contains several runs; specify one, such as ${join(path, first.folder)}`);
 }

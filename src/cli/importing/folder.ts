@@ -20,7 +20,7 @@ import { UsageError } from "../../usage-error.ts";
 import { writeNamedFile } from "../running/write-file.ts";
 
 /** The text of a scenario that only includes estate.yaml, the imported inventory. */
-export const ESTATE_ONLY = `include: ${ESTATE_FILE}`;
+export const ESTATE_ONLY_SCENARIO = `include: ${ESTATE_FILE}`;
 
 export class ImportFolder {
   readonly scenarioFile: string;
@@ -60,7 +60,7 @@ export class ImportFolder {
       throw foreign(this.#namesFile);
     if (this.scenario !== undefined && this.#includedBy(this.scenario) === undefined)
       throw new UsageError(
-        `${out} already exists and does not include ${ESTATE_FILE}; add the line "${ESTATE_ONLY}" to it, or choose another file with --out`,
+        `${out} already exists and does not include ${ESTATE_FILE}; add the line "${ESTATE_ONLY_SCENARIO}" to it, or choose another file with --out`,
       );
   }
 

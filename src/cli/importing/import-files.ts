@@ -16,7 +16,7 @@ import { warningLine } from "../../warnings/warning.ts";
 import { warningsOn } from "../../warnings/warnings.ts";
 import { OBJECTIVE_MISSED } from "../options/run.ts";
 import type { CompareArguments } from "./compare-imports.ts";
-import { ESTATE_ONLY, ImportFolder } from "./folder.ts";
+import { ESTATE_ONLY_SCENARIO, ImportFolder } from "./folder.ts";
 
 /** Comment lines that identify an estate.yaml whose workloads were imported by quorate 0.3.0 or 0.4.0. */
 const RULE_OF_0_3 = "# - A workload's service needs the replicas that its disruption budget requires";
@@ -34,7 +34,7 @@ interface ImportArguments extends CompareArguments {
 export async function importFiles(files: readonly string[], options: ImportArguments): Promise<void> {
   const folder = new ImportFolder(options.out);
   const estate = await importEstate(files, options.anonymous);
-  const estateOnly = folder.tryCompile(ESTATE_ONLY, estate.text, "now");
+  const estateOnly = folder.tryCompile(ESTATE_ONLY_SCENARIO, estate.text, "now");
   if (estateOnly instanceof ScenarioError) throw estateOnly;
   const now =
     folder.scenario === undefined ? estateOnly : folder.tryCompile(folder.scenario, estate.text, "now");
@@ -107,10 +107,10 @@ function pairToCompare(
   estateOnly: ImportSnapshot,
 ): { states: [ImportSnapshot, ImportSnapshot]; isAlone: boolean } | undefined {
   if (folder.estate === undefined) return undefined;
-  const before = folder.tryCompile(folder.scenario ?? ESTATE_ONLY, folder.estate, "before");
+  const before = folder.tryCompile(folder.scenario ?? ESTATE_ONLY_SCENARIO, folder.estate, "before");
   if (!(before instanceof ScenarioError || now instanceof ScenarioError))
     return { states: [before, now], isAlone: false };
-  const bare = folder.tryCompile(ESTATE_ONLY, folder.estate, "before");
+  const bare = folder.tryCompile(ESTATE_ONLY_SCENARIO, folder.estate, "before");
   return bare instanceof ScenarioError ? undefined : { states: [bare, estateOnly], isAlone: true };
 }
 

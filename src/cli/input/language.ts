@@ -9,7 +9,7 @@ import { readScenario } from "../../scenario/load/load.ts";
  * Returns the functions with which the converter of 0.1.0 scenarios parses and compiles scenario text. They
  * treat the text as if it were stored in `file`.
  */
-export function languageFor(file: string): Language {
+export function converterFunctionsFor(file: string): Language {
   const ownName = scenarioNameOf(file);
   return {
     ownName,

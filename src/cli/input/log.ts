@@ -14,7 +14,7 @@ interface LogFile {
  * Decodes the file or folder `path` and returns the result of `read` on its text. Rethrows a LogError as a
  * UsageError that gives the file, line and column of each problem.
  */
-export async function fromLogFile<T>(path: string, read: (text: string) => T): Promise<T> {
+export async function parseLogFile<T>(path: string, read: (text: string) => T): Promise<T> {
   const { LogError } = await import("../../scenario/logs/problems.ts");
   const { readInputFile } = await import("../../scenario/input-files.ts");
   const files = isFolder(path) ? await pagesIn(path) : [{ path, text: decodeText(readInputFile(path)) }];

@@ -7,7 +7,7 @@ import { replaySource } from "../../analysis/replay/source.ts";
 import { readManifest } from "../../metrics/estimates/read-manifest.ts";
 import type { Model } from "../../model/model.ts";
 import type { InitialView } from "../../playground/contents.ts";
-import { LEAD } from "../../report/timeline/time-scale.ts";
+import { SLOWDOWN_LEAD_SECONDS } from "../../report/timeline/time-scale.ts";
 import { overviewOf } from "../../runner/replay/replay.ts";
 import { featuredService, type WorstSamplePath, worstSamplePath } from "../../runner/replay/worst-case.ts";
 import { readResult } from "../../runner/stored/read-result.ts";
@@ -21,7 +21,7 @@ import { UsageError } from "../../usage-error.ts";
 import { importGapWarnings } from "../../warnings/import-gaps.ts";
 import type { Warning } from "../../warnings/warning.ts";
 
-export interface OpeningOptions {
+export interface PlayStartOptions {
   /** The simulated time at which the page opens, in seconds. */
   readonly at?: number;
   readonly replication?: number;
@@ -33,9 +33,9 @@ export interface OpeningOptions {
  * Returns the model at `path`, and the replication and time at which the `quorate play` page opens. Rejects
  * if `path` cannot be read, and with a UsageError if the options do not apply to that input.
  */
-export async function readOpening(
+export async function readPlayStart(
   path: string,
-  options: OpeningOptions,
+  options: PlayStartOptions,
 ): Promise<{ model: Model; opening: InitialView; gaps: Warning[] }> {
   const { scenario, seed, run } = replaySource(path, options.seed);
   if (run !== undefined && options.variant !== undefined)
@@ -62,7 +62,7 @@ export async function readOpening(
     name: model.name,
     written: { text: scenario.text, fileName, ownName: scenarioNameOf(fileName), overrides, files, variant },
     history: { seed, replication, branch: worst?.branch },
-    at: options.at ?? Math.max(0, (worst?.longest.start ?? 0) - LEAD),
+    at: options.at ?? Math.max(0, (worst?.longest.start ?? 0) - SLOWDOWN_LEAD_SECONDS),
     why: worst && whyWorst(worst),
     warning,
   };

@@ -3,7 +3,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Period, RowCondition } from "../../scenario/logs/log.ts";
 import type { LogTableOptions } from "../../scenario/logs/table.ts";
 import { DATE_ORDERS, impliedDateOrder, type LogTime, parseTime } from "../../scenario/logs/times.ts";
-import { momentOf, UTC, ZONE_EXAMPLES, type Zone, zoneCalled } from "../../scenario/logs/zones.ts";
+import { UTC, ZONE_EXAMPLES, type Zone, zoneCalled, zonedTimeToEpoch } from "../../scenario/logs/zones.ts";
 import { UsageError } from "../../usage-error.ts";
 import { parseDuration, parseUnitOfTime } from "./values.ts";
 
@@ -97,7 +97,7 @@ export function logOptionsOf(options: LogArguments): LogTableOptions {
 
 /** Returns the times of `--from` and `--until`, where they were given, in seconds since the Unix epoch. */
 export function periodOf({ zone = UTC, ...bounds }: LogArguments): Partial<Period> {
-  const [from, until] = [bounds.from, bounds.until].map((time) => time && momentOf(time, zone));
+  const [from, until] = [bounds.from, bounds.until].map((time) => time && zonedTimeToEpoch(time, zone));
   if (from !== undefined && until !== undefined && until <= from)
     throw new UsageError("--until must be later than --from");
   return { from, until };

@@ -4,7 +4,7 @@
  */
 import { realpathSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { markOf, mayReplaceResults } from "../../compat/cli/index.ts";
+import { mayReplaceResults, sourceFileText } from "../../compat/cli/index.ts";
 import type { Model } from "../../model/model.ts";
 import { writeAtomically } from "../../storage/atomic-file.ts";
 import { resultsFolder } from "../../storage/file-name.ts";
@@ -29,7 +29,7 @@ export function claimDefaultFolder(
   // Input from a pipe, such as /dev/stdin, has no real path.
   const paths = files.map((file) => (file.startsWith("/dev/") ? file : relative(".", realpathSync(file))));
   const source = `${[...paths, ...(variant === undefined ? [] : [`--variant ${variant}`])].join("\n")}\n`;
-  const text = markOf(source, models);
+  const text = sourceFileText(source, models);
   for (let number = 1; ; number++) {
     const folder = `${resultsFolder(name)}${number === 1 ? "" : `.${number}`}`;
     const mark = join(folder, SOURCE_FILE);

@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { CLEAR_BELOW, CLEAR_LINE, canRepaint } from "../../report/terminal/appearance.ts";
 import { entryExists } from "../../storage/folder/entries.ts";
-import { REQUEST_FILE, UNFINISHED } from "../../storage/run-folder.ts";
+import { REQUEST_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
 import { shellWord } from "../../text/shell-word.ts";
 
 /** The exit code for each signal, which by shell convention is 128 plus the signal's number. */
@@ -84,7 +84,7 @@ export function shouldPrintResult(
 
 /** Prints the command for resuming, if the run was interrupted and left unfinished work in `folder`. */
 export function printResumeHint({ signal }: Interrupt, folder: string): void {
-  if (signal.aborted && entryExists(join(folder, UNFINISHED, REQUEST_FILE)))
+  if (signal.aborted && entryExists(join(folder, UNFINISHED_FOLDER, REQUEST_FILE)))
     process.stderr.write(`To resume: quorate resume ${shellWord(folder)}\n`);
 }
 

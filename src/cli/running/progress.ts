@@ -8,7 +8,7 @@ import {
   CLEAR_LINE,
   canRepaint,
   colorsOf,
-  linesUp,
+  cursorUp,
   widthOf,
 } from "../../report/terminal/appearance.ts";
 import { flooredAvailability } from "../../report/views/floor.ts";
@@ -178,7 +178,7 @@ export class ProgressPrinter {
     const lines = this.#provisional.map(
       (line) => `\n${escapeUnsafeCharacters(line).replaceAll("\n", " ").slice(0, columns)}`,
     );
-    const below = lines.length === 0 ? "" : CLEAR_BELOW + lines.join("") + linesUp(lines.length);
+    const below = lines.length === 0 ? "" : CLEAR_BELOW + lines.join("") + cursorUp(lines.length);
     this.#out.write(`${CLEAR_LINE}${bar}${text}${below}`);
     this.#isLineVisible = true;
   }

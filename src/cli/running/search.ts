@@ -1,6 +1,6 @@
 /** Runs `advise` or `size`, prints the result and sets the exit code. */
 
-import type { SearchHead, SearchRequest } from "../../analysis/designs/store.ts";
+import type { SearchMetadata, SearchRequest } from "../../analysis/designs/store.ts";
 import type { Document } from "../../report/document/document.ts";
 import { jsonText } from "../../report/json/text.ts";
 import { defaultWorkers } from "../../runner/pool/default-workers.ts";
@@ -15,7 +15,7 @@ import { render } from "./render.ts";
  * Runs the `search` of `advise` or `size`, and prints its result. `view` builds the output, and receives the
  * results folder, or undefined if nothing was written.
  */
-export async function searchAndReport<T extends SearchHead>(
+export async function searchAndReport<T extends SearchMetadata>(
   folder: string,
   options: SearchArguments,
   search: (request: SearchRequest) => Promise<T>,

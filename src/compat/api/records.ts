@@ -8,15 +8,15 @@ const RECORDS = new WeakMap<object, ServiceAccumulator>();
 
 /**
  * Links a service's result, `service`, to the accumulated raw data from which it was estimated, `record`, so
- * that `recordOf` can find the data later. Returns `service`.
+ * that `rawDataOf` can find the data later. Returns `service`.
  */
-export function withRecord<Service extends object>(record: ServiceAccumulator, service: Service): Service {
+export function attachRawData<Service extends object>(record: ServiceAccumulator, service: Service): Service {
   RECORDS.set(service, record);
   return service;
 }
 
-/** Returns the raw data that `withRecord` linked to a service's result. Throws if there is none. */
-export function recordOf(service: object): ServiceAccumulator {
+/** Returns the raw data that `attachRawData` linked to a service's result. Throws if there is none. */
+export function rawDataOf(service: object): ServiceAccumulator {
   const record = RECORDS.get(service);
   if (record === undefined) throw new Error("the result of a service has no record");
   return record;

@@ -10,14 +10,14 @@ import {
 import { metricRows } from "../../metrics/estimates/metric-rows.ts";
 import type { Result as CurrentResult } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
-import { recordOf, releaseRecords } from "./records.ts";
+import { rawDataOf, releaseRecords } from "./records.ts";
 import { objectiveFields, serviceFields } from "./service.ts";
 import type { Difference, LegacyResultFields, MetricRow, Result } from "./types.ts";
 
 export function compatibleResult(result: CurrentResult, { legacy }: Model): Result {
   const enumerable = legacy !== undefined;
   for (const service of result.services) {
-    const record = recordOf(service);
+    const record = rawDataOf(service);
     if (service.objective) addFields(service.objective, objectiveFields(service, record), enumerable);
     addFields(service, serviceFields(service, record), enumerable);
   }

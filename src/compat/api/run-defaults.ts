@@ -14,7 +14,7 @@ export const DEFAULT_REPLICATIONS = 200;
  * overall target, it is met by any estimate. It is a number so that request.json can store it and `quorate
  * resume` can repeat the run.
  */
-export const AS_STATED = Number.MAX_VALUE;
+export const PRECISION_FROM_SCENARIO = Number.MAX_VALUE;
 
 /**
  * Returns the default run options of release 0.1.0 if all `models` come from files in that release's format.
@@ -43,7 +43,7 @@ export function statesPrecision(models: readonly Settings[]): boolean {
  */
 export function legacyGoal(goal: PrecisionGoal, { legacy, services }: Model): PrecisionGoal {
   if (legacy === undefined || isDefaultGoal(goal)) return goal;
-  if (goal.precision === AS_STATED) {
+  if (goal.precision === PRECISION_FROM_SCENARIO) {
     const stated = new Map(Object.entries(legacy.precision));
     const precision = Math.min(1, ...stated.values());
     return { ...goal, precision, byService: services.map(({ name }) => stated.get(name)) };

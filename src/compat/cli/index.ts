@@ -1,6 +1,6 @@
 /** The entry point for the CLI's 0.1.0 compatibility. Every command loads it, so it imports little. */
 export { withLegacyCommands } from "./commands.ts";
-export { markOf, mayReplaceResults } from "./folder-mark.ts";
+export { mayReplaceResults, sourceFileText } from "./folder-mark.ts";
 export { withLegacyDefaults, withLegacySweepDefaults } from "./run-defaults.ts";
 
 /** Lazily loads the functions that add the 0.1.0 fields to the output of `--json`. */

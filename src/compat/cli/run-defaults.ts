@@ -2,7 +2,7 @@
 
 import type { Model } from "../../model/model.ts";
 import type { Method } from "../../runner/method.ts";
-import { AS_STATED, legacyDefaults, statesPrecision } from "../api/run-defaults.ts";
+import { legacyDefaults, PRECISION_FROM_SCENARIO, statesPrecision } from "../api/run-defaults.ts";
 
 interface SizeOptions {
   readonly method?: Method;
@@ -23,7 +23,7 @@ export function withLegacyDefaults<Options extends SizeOptions>(
 ): Options {
   const { method, replications } = legacyDefaults(models);
   const hasSize = options.replications !== undefined || options.precision !== undefined;
-  const size = statesPrecision(models) ? { precision: AS_STATED } : { replications };
+  const size = statesPrecision(models) ? { precision: PRECISION_FROM_SCENARIO } : { replications };
   return { ...options, method: options.method ?? method, ...(!hasSize && size) };
 }
 

@@ -4,7 +4,7 @@
  */
 import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import { valueAt } from "../../scenario/paths.ts";
-import { clockOf } from "./defaults.ts";
+import { lowestClockRate } from "./defaults.ts";
 import { dependOnAge, effectOf, type FailureOwner, failuresOf, timeOf } from "./failures.ts";
 import {
   amountOf,
@@ -14,7 +14,7 @@ import {
   hostGroupsOf,
   isMap,
   mapOf,
-  type Old,
+  type OldYamlMap,
   oneOrList,
   percent,
   rounded,
@@ -27,11 +27,11 @@ export interface TranslationContext extends Omit<FailureOwner, "kind"> {
 }
 
 /** Translates one cluster from the 0.1.0 scenario format to the current one. */
-export function clusterOf(cluster: Old, context: TranslationContext): Old {
+export function clusterOf(cluster: OldYamlMap, context: TranslationContext): OldYamlMap {
   const { platform, evc, pools, management, rebalancing, admission, placement, proactive, migration } =
     cluster;
   const { hosts, array } = hostsOf(cluster, context);
-  const clock = clockOf(mapOf(cluster.hosts));
+  const clock = lowestClockRate(mapOf(cluster.hosts));
   const disks = disksOf(cluster, context.places);
   const instances = instancesOf(cluster, clock, disks, context);
   const { cpuOvercommit: cpu, memoryOvercommit: memory } = mapOf(placement);
@@ -62,9 +62,9 @@ const ON_HOSTS = ["harvester", "bare-metal", "kind", "plain"];
  * share. An unnamed group is called `host`.
  */
 function hostsOf(
-  { hosts: written, maintenance, platform, storage, instances }: Old,
+  { hosts: written, maintenance, platform, storage, instances }: OldYamlMap,
   context: TranslationContext,
-): { hosts: Old; array: unknown } {
+): { hosts: OldYamlMap; array: unknown } {
   const { places } = context;
   // In 0.1.0, the failure mode that a bad patch triggers is defined on the hosts. The current format defines
   // it on the maintenance rollout, so it is removed from the hosts.
@@ -79,7 +79,7 @@ function hostsOf(
     !isElsewhere &&
     first.arrays.length === 1 &&
     dependencies.every(({ arrays }) => String(arrays) === String(first.arrays));
-  const hosts = groups.map(([name, spec], i): [string, Old] => {
+  const hosts = groups.map(([name, spec], i): [string, OldYamlMap] => {
     const {
       count,
       cores,
@@ -144,14 +144,14 @@ function without(failures: unknown, name: string): unknown {
 }
 
 /** Translates a reservation, converting a CPU amount such as `24GHz` to cores of `clock` hertz. */
-function resourcesOf(spec: unknown, clock: number): Old | undefined {
+function resourcesOf(spec: unknown, clock: number): OldYamlMap | undefined {
   if (!isMap(spec)) return undefined;
   const { cpu, memory } = spec;
   const hertz = hertzOf(cpu);
   return compact({ cpu: hertz === undefined ? cpu : rounded(hertz / clock), memory });
 }
 
-function poolOf({ shares, reservation }: Old, clock: number): Old {
+function poolOf({ shares, reservation }: OldYamlMap, clock: number): OldYamlMap {
   return compact({
     shares: shares === "normal" ? undefined : shares,
     reserved: resourcesOf(reservation, clock),
@@ -159,7 +159,7 @@ function poolOf({ shares, reservation }: Old, clock: number): Old {
 }
 
 function instancesOf(
-  { instances, rules, platform }: Old,
+  { instances, rules, platform }: OldYamlMap,
   clock: number,
   disks: Disks,
   { places }: TranslationContext,
@@ -187,7 +187,7 @@ function instancesOf(
   return result;
 }
 
-function groupOf(spec: Old, platform: unknown, clock: number, disks: Disks): Record<string, unknown> {
+function groupOf(spec: OldYamlMap, platform: unknown, clock: number, disks: Disks): Record<string, unknown> {
   const {
     count,
     cpu,
@@ -239,13 +239,13 @@ function demandOf(demand: unknown, platform: unknown): unknown {
  * Maps the 0.1.0 recovery settings to the current scenario keys for vSphere HA. Other platforms have no such
  * keys.
  */
-const HA: Old = {
+const HA: OldYamlMap = {
   isolationResponse: "isolation",
   storageLoss: "storageLoss",
   respectSeparation: "keepApart",
 };
 
-function recoveryOf({ platform, recovery }: Old): unknown {
+function recoveryOf({ platform, recovery }: OldYamlMap): unknown {
   const { method, by, ...settings } = mapOf(recovery);
   const choices = CURRENT.find(({ name }) => name === platform)?.recovery ?? {};
   // Automatic recovery without a method means that pods are rescheduled on other hosts.
@@ -266,7 +266,7 @@ function recoveryOf({ platform, recovery }: Old): unknown {
  * The name that the current scenario format uses for a platform's VM rebalancer, such as `drs` for vSphere.
  * Platforms missing from this table use the Kubernetes descheduler.
  */
-const REBALANCING: Old = {
+const REBALANCING: OldYamlMap = {
   vsphere: "drs",
   openstack: "watcher",
   proxmox: "ha-auto-rebalance",
@@ -276,7 +276,7 @@ const REBALANCING: Old = {
   plain: "none",
 };
 
-function rebalancingOf(platform: string, { enabled, threshold, repairsRules }: Old): unknown {
+function rebalancingOf(platform: string, { enabled, threshold, repairsRules }: OldYamlMap): unknown {
   if (enabled === false) return "none";
   // In release 0.1.0, only vSphere used the rebalancing threshold.
   if (threshold !== undefined && platform === "vsphere") return { drs: { threshold } };
@@ -290,7 +290,7 @@ function rebalancingOf(platform: string, { enabled, threshold, repairsRules }: O
  * admission control by default. The failover capacity to keep free defaulted to one host on vSphere and
  * Nutanix.
  */
-function spareOf(platform: string, admission: Old): unknown {
+function spareOf(platform: string, admission: OldYamlMap): unknown {
   if (admission.policy === undefined && admission.hosts === undefined) return undefined;
   const { policy = platform === "vsphere" ? "percentage" : "none" } = admission;
   const { hosts = platform === "vsphere" || platform === "nutanix" ? 1 : 0 } = admission;
@@ -302,7 +302,7 @@ function spareOf(platform: string, admission: Old): unknown {
  * Translates an entry of a 0.1.0 script to the current format. The old keys `slow` and `losesDisks` become
  * part of `effect`.
  */
-export function scriptLine({ slow, effect, losesDisks, ...line }: Old): Old {
+export function scriptLine({ slow, effect, losesDisks, ...line }: OldYamlMap): OldYamlMap {
   return compact({
     ...line,
     effect: effectOf({ effect, slow, diskLoss: losesDisks === true ? "100%" : undefined }),

@@ -4,12 +4,12 @@ import { type KeyPath, pathText, valueAt } from "../../scenario/paths.ts";
 import { isLegacy } from "./detect.ts";
 import { leavesOf } from "./explained.ts";
 import { layOut } from "./layout.ts";
-import { lossesOf } from "./losses.ts";
-import { isMap, isSame, mapOf, type Old } from "./old.ts";
+import { settingsChangedByConversion } from "./losses.ts";
+import { isMap, isSame, mapOf, type OldYamlMap } from "./old.ts";
 import type { Legacy } from "./open.ts";
 import { simplify } from "./simplify.ts";
 import { translate } from "./translate.ts";
-import { changesOf } from "./variants.ts";
+import { overridesBetween } from "./variants.ts";
 
 /** The functions of the scenario loader and compiler that `quorate convert` needs. */
 export interface Language {
@@ -41,9 +41,9 @@ interface Converted {
  * equal their defaults. A comment at the top names every key that was not carried over. `written` is the
  * parsed `text`. A text that is already in the current format is returned unchanged.
  */
-export function convert(text: string, written: Old, language: Language): string {
+export function convert(text: string, written: OldYamlMap, language: Language): string {
   if (!isLegacy(written)) return text;
-  const convertSingle = (variant?: string, base?: Old) =>
+  const convertSingle = (variant?: string, base?: OldYamlMap) =>
     converted(language.open(text, variant), language, base);
   const base = convertSingle();
   const scenario = simplify(base.scenario, language.meaningOf);
@@ -58,7 +58,7 @@ export function convert(text: string, written: Old, language: Language): string 
     const [before, after] = variant.isValid
       ? [scenario, simplify(variant.scenario, language.meaningOf, scenario)]
       : [base.scenario, variant.scenario];
-    return [name, changesOf(before, after, base.scenario)];
+    return [name, overridesBetween(before, after, base.scenario)];
   });
   const notes = [
     ...(lost.length === 0 ? [] : [` Not carried over: ${lost.join(", ")}`]),
@@ -75,7 +75,7 @@ export function convert(text: string, written: Old, language: Language): string 
 function converted(
   { legacy, model }: ReturnType<Language["open"]>,
   language: Language,
-  base?: Old,
+  base?: OldYamlMap,
 ): Converted {
   const { written, settings, expansion, recordings } = legacy;
   const scenario = translate(written, { base, recordings });
@@ -90,7 +90,7 @@ function converted(
   const differing =
     comparable === undefined
       ? legacy.applied.flatMap((path) => leavesOf(valueAt(expansion.expanded, path), path))
-      : lossesOf(settings, model, comparable);
+      : settingsChangedByConversion(settings, model, comparable);
   const paths: KeyPath[] = [
     ...legacy.applied.filter((path) => path[0] === "replications" || path.at(-1) === "precision"),
     ...legacy.warnings.map(({ path }) => path.slice(1)),

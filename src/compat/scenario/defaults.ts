@@ -3,7 +3,7 @@
  * defaults, such as failure rates and timeouts, are the current ones.
  */
 import type { Effect } from "../../model/effects.ts";
-import { entriesOf, hertzOf, hostGroupsOf, mapOf, type Old } from "./old.ts";
+import { entriesOf, hertzOf, hostGroupsOf, mapOf, type OldYamlMap } from "./old.ts";
 
 interface OldPlatform {
   /** The values that the 0.1.0 scenario key `recovery.method` accepts on this platform. */
@@ -75,7 +75,7 @@ export const LEVELS: readonly string[] = [
 ];
 
 /** Returns the effect that the loss of a 0.1.0 domain has on the hosts in it. */
-export function effectOfDomain({ level, effect }: Old): Effect {
+export function effectOfDomain({ level, effect }: OldYamlMap): Effect {
   if (effect !== undefined) return effect as Effect;
   if (CUT_OFF.includes(String(level))) return "cut-off";
   return level === "management" ? "isolate" : level === "storage-backend" ? "stall" : "down";
@@ -85,7 +85,7 @@ export function effectOfDomain({ level, effect }: Old): Effect {
  * Returns the lowest clock rate of `hosts` in hertz. Each rate may be a text such as `2.5GHz` or a number of
  * hertz.
  */
-export function clockOf(hosts: Old): number {
+export function lowestClockRate(hosts: OldYamlMap): number {
   const clocks = hostGroupsOf(hosts).map(([, { clock = "2.5GHz" }]) =>
     typeof clock === "number" ? clock : (hertzOf(clock) ?? Number.NaN),
   );

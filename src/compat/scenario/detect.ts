@@ -1,5 +1,5 @@
 /** Distinguishes a scenario of release 0.1.0 from a current scenario that has a stray `name` key. */
-import { entriesOf, isMap, mapOf, type Old } from "./old.ts";
+import { entriesOf, isMap, mapOf, type OldYamlMap } from "./old.ts";
 
 /**
  * The keys that identify the 0.1.0 scenario format at the top level, in `hosts`, in a domain and in a
@@ -22,7 +22,7 @@ const CURRENT_KEYS = {
  * mixes keys of the old and current formats is assigned to the format with more keys, so that errors point at
  * the few keys of the other format.
  */
-export function isLegacy(data: Old): boolean {
+export function isLegacy(data: OldYamlMap): boolean {
   if (data.name === undefined) return false;
   const hosts = entriesOf(data.clusters).map(([, cluster]) => cluster.hosts);
   const domains = Object.values(mapOf(data.domains));

@@ -1,7 +1,7 @@
 /** Translates failure modes and time distributions from the 0.1.0 scenario format to the current one. */
 import { FIELD_DATA } from "../../catalog/field-data/index.ts";
 import { exp, log1p } from "../../statistics/numerics/elementary.ts";
-import { amountOf, compact, isMap, isSame, mapOf, type Old, percent, rounded } from "./old.ts";
+import { amountOf, compact, isMap, isSame, mapOf, type OldYamlMap, percent, rounded } from "./old.ts";
 
 /** The 95th percentile of the standard normal distribution. */
 const Z_95 = 1.6448536269514722;
@@ -25,13 +25,13 @@ export function timeOf(value: unknown): unknown {
  * prints them both at the top level and under the key `lognormal`. It keeps those under `lognormal`, which is
  * the 0.1.0 form.
  */
-export function withoutRepetition(distribution: Old): Old {
+export function withoutRepetition(distribution: OldYamlMap): OldYamlMap {
   const { lognormal, ...parameters } = distribution;
   return isSame(lognormal, parameters) ? { lognormal } : distribution;
 }
 
 /** Converts a lognormal's mean and coefficient of variation to its median and 95th percentile. */
-function lognormalOf(parameters: Old): Old {
+function lognormalOf(parameters: OldYamlMap): OldYamlMap {
   if (parameters.cv === undefined) return parameters;
   const cv = amountOf(parameters.cv, "percentage");
   const median = amountOf(parameters.mean, "duration") / Math.sqrt(1 + cv * cv);
@@ -45,7 +45,7 @@ function lognormalOf(parameters: Old): Old {
  * Translates a piecewise constant hazard rate to the current scenario format, in which each step has the key
  * `mtbf`. That key accepts a duration or a nonzero rate, so a rate of zero becomes an MTBF of 1e30 years.
  */
-function hazardOf(steps: unknown, units = 1): Old {
+function hazardOf(steps: unknown, units = 1): OldYamlMap {
   const hazard = [steps]
     .flat()
     .map(mapOf)
@@ -57,16 +57,16 @@ function hazardOf(steps: unknown, units = 1): Old {
   return { hazard };
 }
 
-function mixtureOf(parts: readonly Old[]): Old {
+function mixtureOf(parts: readonly OldYamlMap[]): OldYamlMap {
   const total = parts.reduce((sum, { weight }) => sum + Number(weight), 0);
-  return byShare(parts.map(({ weight, ...part }) => [Number(weight) / total, timeOf(part)]));
+  return mapByPercentage(parts.map(({ weight, ...part }) => [Number(weight) / total, timeOf(part)]));
 }
 
 /**
  * Turns (fraction, value) pairs into a scenario map such as `{ 90%: 1h, 10%: 8h }`. Repeated percentages get
  * trailing zeros so that the keys stay distinct: `50%`, `50.0%`.
  */
-export function byShare(parts: readonly (readonly [number, unknown])[]): Old {
+export function mapByPercentage(parts: readonly (readonly [number, unknown])[]): OldYamlMap {
   const result: Record<string, unknown> = {};
   for (const [share, value] of parts) {
     let key = percent(share);
@@ -76,16 +76,16 @@ export function byShare(parts: readonly (readonly [number, unknown])[]): Old {
   return result;
 }
 
-const EFFECTS: Old = { isolate: "isolated", partition: "partitioned", stall: "hanging" };
+const EFFECTS: OldYamlMap = { isolate: "isolated", partition: "partitioned", stall: "hanging" };
 
 /** Translates the 0.1.0 keys `effect`, `slow` and `diskLoss` to the value of the current key `effect`. */
-export function effectOf({ effect, slow, diskLoss }: Old): unknown {
+export function effectOf({ effect, slow, diskLoss }: OldYamlMap): unknown {
   if (effect === "slow") return { slow };
   if (typeof effect === "string" && effect !== "down") return EFFECTS[effect] ?? effect;
   if (diskLoss === undefined) return effect;
   const lost = amountOf(diskLoss, "percentage");
   if (lost === 0 || lost === 1) return lost === 0 ? "down" : "destroyed";
-  return byShare([
+  return mapByPercentage([
     [1 - lost, "down"],
     [lost, "destroyed"],
   ]);
@@ -135,7 +135,7 @@ export function dependOnAge(failures: unknown): boolean {
   );
 }
 
-function failureOf(failure: Old, { kind, crews, levelCalled, effect }: FailureOwner): Old {
+function failureOf(failure: OldYamlMap, { kind, crews, levelCalled, effect }: FailureOwner): OldYamlMap {
   const { mtbf, afr, fit, lifetime, units, mttr, repair, crew, commonCause, warning } = failure;
   const { afr: byYear, steps } = mapOf(failure.ageing);
   const first = kind === "host" ? crews[0] : undefined;
@@ -156,7 +156,10 @@ function failureOf(failure: Old, { kind, crews, levelCalled, effect }: FailureOw
   });
 }
 
-function hitsOf({ shocks, among, ...model }: Old, levelCalled: FailureOwner["levelCalled"]): Old {
+function hitsOf(
+  { shocks, among, ...model }: OldYamlMap,
+  levelCalled: FailureOwner["levelCalled"],
+): OldYamlMap {
   const { mtbf, probability: chance, lethal } = mapOf(shocks);
   return compact({
     shocks: shocks && compact({ mtbf, chance, lethal: mapOf(lethal).mtbf }),

@@ -4,14 +4,14 @@ import { majority } from "../../model/structure/terms.ts";
 import { type KeyPath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
 import type { Diagnostic } from "../../scenario/schema/config-node.ts";
 import { suggestion } from "../../text/nearest.ts";
-import { compact, entriesOf, mapOf, type Old } from "./old.ts";
+import { compact, entriesOf, mapOf, type OldYamlMap } from "./old.ts";
 
 /**
  * A 0.1.0 scenario whose hosted control planes have been expanded into instances, rules, quorums and
  * services.
  */
 export interface Expansion {
-  readonly expanded: Old;
+  readonly expanded: OldYamlMap;
   readonly errors: readonly Diagnostic[];
   /**
    * Maps a key path in the scenario with its hosted control planes expanded (`expanded`) to the path in the
@@ -31,14 +31,14 @@ export interface Expansion {
 }
 
 /** Expands the `hostedControlPlanes` of `old`, which must have passed the grammar check. */
-export function expandHosted(old: Old): Expansion {
+export function expandHosted(old: OldYamlMap): Expansion {
   const { hostedControlPlanes, ...rest } = old;
   const expanded: RawMap = hostedControlPlanes === undefined ? rest : structuredClone(rest);
   const errors: Diagnostic[] = [];
   const tenants = new Map<string, string>();
   const added = new Map<string, { from: KeyPath; depth: number; isRepeated: boolean }>();
 
-  function add(path: readonly string[], value: Old, from: KeyPath, isRepeated = false): void {
+  function add(path: readonly string[], value: OldYamlMap, from: KeyPath, isRepeated = false): void {
     if (valueAt(expanded, path) !== undefined)
       errors.push({
         path: from.slice(0, 2),

@@ -6,7 +6,7 @@ import type { Quorum } from "../../model/quorums.ts";
 import { parsePath } from "../../scenario/paths.ts";
 import { ConfigNode, type ExplainedValue, ReadContext } from "../../scenario/schema/config-node.ts";
 import { service } from "../../scenario/schema/services.ts";
-import { storageOn } from "../../scenario/schema/storage.ts";
+import { storageTypeFor } from "../../scenario/schema/storage.ts";
 import { PLATFORMS } from "./defaults.ts";
 import type { OldStore } from "./grammar/clusters.ts";
 import { compact } from "./old.ts";
@@ -35,7 +35,7 @@ export function storeDefaults(
   });
   const reading = new ReadContext();
   const stores = CURRENT.find((entry) => entry.name === platform)?.storage ?? {};
-  const { store } = new ConfigNode(reading, [], { [kind]: written }).read(storageOn(stores));
+  const { store } = new ConfigNode(reading, [], { [kind]: written }).read(storageTypeFor(stores));
   if (store === undefined) throw new Error(`the store ${kind} has no policies`);
   const {
     apart: _apart,

@@ -12,7 +12,7 @@ import type { Rule } from "../../model/rules.ts";
 import type { Part } from "../../model/services.ts";
 import { ancestorsOf } from "../../scenario/compile/domains/domain-graph.ts";
 import { type KeyPath, valueAt } from "../../scenario/paths.ts";
-import { setsOf } from "./apply/context.ts";
+import { indexComponentsByName } from "./apply/context.ts";
 import { policyValuesOf } from "./apply/policies.ts";
 import { storesOf } from "./defaults.ts";
 import type { OldCluster } from "./grammar/clusters.ts";
@@ -30,7 +30,7 @@ type Aspect = readonly [path: KeyPath, of: (model: Model) => unknown];
  * Returns the paths of the settings in which the model `converted` differs from `original`, the model
  * compiled from the 0.1.0 scenario `old`.
  */
-export function lossesOf(old: OldScenario, original: Model, converted: Model): KeyPath[] {
+export function settingsChangedByConversion(old: OldScenario, original: Model, converted: Model): KeyPath[] {
   const aspects = [
     ...domainAspects(old, original),
     ...Object.entries(old.clusters).flatMap(([name, spec], i) =>
@@ -107,7 +107,7 @@ function failureAspects(path: KeyPath, owner: string, failures: object = {}): As
 }
 
 function domainAspects({ domains = {} }: OldScenario, original: Model): Aspect[] {
-  const members = setsOf(
+  const members = indexComponentsByName(
     Object.entries(domains).flatMap(([name, { count = 1 }]) => new Array(count).fill([name])),
   );
   // The domains that a service, common cause or datastore refers to. Only these must have the same
@@ -209,7 +209,7 @@ function clusterAspects(
 }
 
 function hostAspects(cluster: string, { hosts }: OldCluster, original: Model): Aspect[] {
-  const members = setsOf(original.hosts.map(({ name }) => [name.replace(/-\d+$/, "")]));
+  const members = indexComponentsByName(original.hosts.map(({ name }) => [name.replace(/-\d+$/, "")]));
   return hostGroupsOf(hosts).flatMap(([group, { failures }]): Aspect[] => {
     const indexes = members.get(`${cluster}/${group}`) ?? [];
     const at = (key: "in" | "age" | "failures") => [

@@ -2,15 +2,15 @@
  * Translates component references from the 0.1.0 scenario format, where each states its kind, to the current
  * format, where an ambiguous name must be qualified.
  */
-import { entriesOf, mapOf, type Old } from "./old.ts";
+import { entriesOf, mapOf, type OldYamlMap } from "./old.ts";
 
 export class NameTranslator {
   /** For each name, the number of groups, clusters and domains that use it. */
   readonly #uses = new Map<string, number>();
-  readonly #services: Old;
-  readonly #clusters: readonly [string, Old][];
+  readonly #services: OldYamlMap;
+  readonly #clusters: readonly [string, OldYamlMap][];
 
-  constructor({ clusters, services, domains }: Old) {
+  constructor({ clusters, services, domains }: OldYamlMap) {
     this.#clusters = entriesOf(clusters);
     this.#services = mapOf(services);
     const names = [

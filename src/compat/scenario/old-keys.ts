@@ -90,7 +90,7 @@ const BY_VALUE: Readonly<Record<string, (value: unknown, cluster: string) => Key
  * Suggests what to write instead of the 0.1.0 scenario key `key`, or returns undefined for other keys.
  * Examples in the suggestion use the cluster name `cluster`.
  */
-export function insteadOf(key: string, value: unknown, cluster = "prod"): KeyAdvice | undefined {
+export function replacementForOldKey(key: string, value: unknown, cluster = "prod"): KeyAdvice | undefined {
   if (!Object.hasOwn(BY_VALUE, key) && !Object.hasOwn(KEYS, key)) return undefined;
   const advice = Object.hasOwn(BY_VALUE, key) ? BY_VALUE[key](value, cluster) : KEYS[key];
   return typeof advice === "string" ? { text: advice } : advice;

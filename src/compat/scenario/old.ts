@@ -2,21 +2,21 @@
 import { type Dimension, parseUnit } from "../../text/units.ts";
 
 /** A map from a 0.1.0 scenario file, as untyped YAML data. */
-export type Old = { readonly [key: string]: unknown };
+export type OldYamlMap = { readonly [key: string]: unknown };
 
-export function isMap(value: unknown): value is Old {
+export function isMap(value: unknown): value is OldYamlMap {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 /** Returns `value` if it is a map, and otherwise an empty map. */
-export function mapOf(value: unknown): Old {
+export function mapOf(value: unknown): OldYamlMap {
   return isMap(value) ? value : {};
 }
 
 /**
  * Returns the entries of a map of maps. Anything that is not a map, at either level, counts as an empty map.
  */
-export function entriesOf(value: unknown): [string, Old][] {
+export function entriesOf(value: unknown): [string, OldYamlMap][] {
   return Object.entries(mapOf(value)).map(([name, child]) => [name, mapOf(child)]);
 }
 

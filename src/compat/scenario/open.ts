@@ -12,11 +12,11 @@ import { PLATFORMS, storesOf } from "./defaults.ts";
 import { Checked } from "./grammar/rules.ts";
 import { scenario as grammar, type OldScenario } from "./grammar/scenario.ts";
 import { type Expansion, expandHosted } from "./hosted.ts";
-import { entriesOf, hostGroupsOf, mapOf, type Old } from "./old.ts";
+import { entriesOf, hostGroupsOf, mapOf, type OldYamlMap } from "./old.ts";
 import { kindOf } from "./places.ts";
-import { asOld, oldPathOf } from "./positions.ts";
-import { refusalsOf, supersededIn } from "./refusals.ts";
-import { type Recording, readTrace, type TextAt, withObservations } from "./tables.ts";
+import { markAsOldPath, oldPathOf } from "./positions.ts";
+import { ignoredDemandStepWarnings, refusalsOf } from "./refusals.ts";
+import { type RecordedOutages, type ReferencedFileReader, readTrace, withObservations } from "./tables.ts";
 import { translate } from "./translate.ts";
 
 /**
@@ -29,7 +29,7 @@ export interface Legacy {
    * The scenario as written, after applying the selected variant and the overrides and reading the files of
    * empirical distributions.
    */
-  readonly written: Old;
+  readonly written: OldYamlMap;
   readonly expansion: Expansion;
   readonly settings: OldScenario;
   readonly applied: readonly KeyPath[];
@@ -39,11 +39,11 @@ export interface Legacy {
    */
   readonly refused: readonly Diagnostic[];
   /**
-   * The warnings about a scenario file in the 0.1.0 format. Each has a key path, which `Opened.source`
+   * The warnings about a scenario file in the 0.1.0 format. Each has a key path, which `OpenedLegacyScenario.source`
    * converts to a position in the file.
    */
   readonly warnings: readonly Diagnostic[];
-  readonly recordings: ReadonlyMap<string, Recording>;
+  readonly recordings: ReadonlyMap<string, RecordedOutages>;
   /**
    * The 0.1.0 scenario translated into the current format, ready for the loader. It omits whatever the
    * current format cannot express.
@@ -52,7 +52,7 @@ export interface Legacy {
 }
 
 /** A loaded 0.1.0 scenario, with the means to locate its settings in the file. */
-export interface Opened {
+export interface OpenedLegacyScenario {
   readonly legacy: Legacy;
   /** Maps paths in the current-format translation to positions in the 0.1.0 file. */
   readonly source: Source;
@@ -68,7 +68,11 @@ export interface OpenOptions {
  * Checks the 0.1.0 scenario `data` and translates it to the current format. `source` maps its paths to file
  * positions. Throws a ScenarioError if the scenario is invalid or unsupported.
  */
-export function openLegacy(data: Old, source: Source, { textOf, forConversion }: OpenOptions): Opened {
+export function openLegacy(
+  data: OldYamlMap,
+  source: Source,
+  { textOf, forConversion }: OpenOptions,
+): OpenedLegacyScenario {
   const stopAt = (errors: readonly Diagnostic[], at = source) => {
     if (errors.length > 0) throw scenarioError(at, errors);
   };
@@ -76,7 +80,7 @@ export function openLegacy(data: Old, source: Source, { textOf, forConversion }:
     ...source,
     writtenAt: (path) => source.writtenAt?.(toWritten(path)) ?? toWritten(path),
   });
-  const textAt: TextAt = (name, path) => textOf(name, source, path);
+  const textAt: ReferencedFileReader = (name, path) => textOf(name, source, path);
   const errors: Diagnostic[] = [];
   const written = withObservations(data, textAt, errors);
   stopAt(errors);
@@ -91,7 +95,7 @@ export function openLegacy(data: Old, source: Source, { textOf, forConversion }:
   }
   const refused = [...checked.removed, ...refusalsOf(settings)];
   stopAt([...checked.errors, ...(forConversion ? [] : refused)], inFile(expansion.writtenAt));
-  const recordings = new Map<string, Recording>();
+  const recordings = new Map<string, RecordedOutages>();
   for (const [name, trace] of Object.entries(settings.traces ?? {})) {
     try {
       recordings.set(name, readTrace(trace, ["traces", name], textAt, errors));
@@ -102,7 +106,10 @@ export function openLegacy(data: Old, source: Source, { textOf, forConversion }:
   stopAt(errors);
   const { applied } = checked;
   const translation = translateForRun(expansion, applied);
-  const warnings = supersededIn(settings).map((warning) => ({ ...warning, path: asOld(warning.path) }));
+  const warnings = ignoredDemandStepWarnings(settings).map((warning) => ({
+    ...warning,
+    path: markAsOldPath(warning.path),
+  }));
   return {
     legacy: { written, expansion, settings, applied, refused, warnings, recordings, translation },
     source: inFile((path) => expansion.writtenAt(oldPathOf(path, expansion.expanded, translation))),
@@ -132,7 +139,7 @@ function translateForRun({ expanded: old, tenants }: Expansion, applied: readonl
   // whether a datastore is replicated or external.
   for (const [name, { platform, storage }] of clusters)
     (valueAt(rest, ["clusters", name]) as RawMap).storage = mapValues(
-      storesOf(platform, mapOf(storage) as Readonly<Record<string, Old>>),
+      storesOf(platform, mapOf(storage) as Readonly<Record<string, OldYamlMap>>),
       ({ domain }) => (domain === undefined ? { replicas: 1, witnesses: 0 } : { domain }),
     );
   const scenario = translate(rest, { isForRun: true });

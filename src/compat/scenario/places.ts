@@ -6,21 +6,21 @@
 import { KINDS as CURRENT } from "../../scenario/schema/kinds.ts";
 import { domainsOfLevel, effectOfDomain } from "./defaults.ts";
 import { dependOnAge, effectOf, type FailureOwner, failuresOf, timeOf } from "./failures.ts";
-import { compact, entriesOf, mapOf, type Old, oneOrList } from "./old.ts";
+import { compact, entriesOf, mapOf, type OldYamlMap, oneOrList } from "./old.ts";
 
 /**
  * Maps the domain types that were renamed after release 0.1.0 to their current names, such as `hall` to
  * `room`. For an unknown type, the table `OTHERWISE` gives the current type, based on the effect of losing
  * the domain.
  */
-const KINDS: Old = {
+const KINDS: OldYamlMap = {
   region: "site",
   hall: "room",
   "power-feed": "feed",
   "hardware-batch": "batch",
   "storage-backend": "array",
 };
-const OTHERWISE: Old = { "cut-off": "software", isolate: "management", stall: "array" };
+const OTHERWISE: OldYamlMap = { "cut-off": "software", isolate: "management", stall: "array" };
 const KNOWN = [
   "site",
   "zone",
@@ -40,7 +40,7 @@ const PLACES = ["site", "zone", "room", "row", "rack"];
  * Returns the kind that the current format uses for a 0.1.0 failure domain, based on its level or else on the
  * effect of losing it.
  */
-export function kindOf({ level, effect }: Old): string {
+export function kindOf({ level, effect }: OldYamlMap): string {
   if (KINDS[String(level)] !== undefined) return String(KINDS[String(level)]);
   if (KNOWN.includes(String(level))) return String(level);
   return String(OTHERWISE[String(effect)] ?? "room");
@@ -70,7 +70,7 @@ export interface HostDependencies {
  * format.
  */
 export class DomainTranslator {
-  readonly #domains: Old;
+  readonly #domains: OldYamlMap;
   /**
    * Maps a location, such as a rack, to the names of the failure domains that its hosts depend on. It has an
    * entry only if all hosts there have the same dependencies.
@@ -88,7 +88,7 @@ export class DomainTranslator {
     }
   }
 
-  #declared(name: string): Old | undefined {
+  #declared(name: string): OldYamlMap | undefined {
     const base = name.replace(/-\d+$/, "");
     const domain = this.#domains[name] ?? this.#domains[base];
     return domain === undefined ? undefined : mapOf(domain);
@@ -146,7 +146,7 @@ export class DomainTranslator {
     return this.#needs.has(dependencies.place) ? { ...dependencies, needs: [] } : dependencies;
   }
 
-  translated(owner: Omit<FailureOwner, "kind">, isForRun: boolean): Old {
+  translated(owner: Omit<FailureOwner, "kind">, isForRun: boolean): OldYamlMap {
     return Object.fromEntries(
       entriesOf(this.#domains).map(([name, domain]) => {
         const { in: membership, after, age, count, slow, failures } = domain;
@@ -197,6 +197,6 @@ export class DomainTranslator {
   }
 }
 
-function redundancyOf({ of, atLeast }: Old): string {
+function redundancyOf({ of, atLeast }: OldYamlMap): string {
   return `${atLeast} of ${[of].flat().join(" + ")}`;
 }

@@ -3,7 +3,7 @@
  * messages point into that file.
  */
 import { type KeyPath, valueAt } from "../../scenario/paths.ts";
-import { entriesOf, mapOf, type Old } from "./old.ts";
+import { entriesOf, mapOf, type OldYamlMap } from "./old.ts";
 
 const OLD = "0.1.0";
 
@@ -11,7 +11,7 @@ const OLD = "0.1.0";
  * Marks `path` as a key path in the original 0.1.0 file, so that `oldPathOf` does not translate it from the
  * current format.
  */
-export function asOld(path: KeyPath): KeyPath {
+export function markAsOldPath(path: KeyPath): KeyPath {
   return [OLD, ...path];
 }
 
@@ -45,7 +45,7 @@ function renamed(names: Renamed, [key, ...rest]: KeyPath): KeyPath {
  * Maps a `path` in the current-format `translation` to the corresponding path in the 0.1.0 scenario `old`.
  * The result may end in keys that the file omits.
  */
-export function oldPathOf(path: KeyPath, old: Old, translation: Old): KeyPath {
+export function oldPathOf(path: KeyPath, old: OldYamlMap, translation: OldYamlMap): KeyPath {
   const [section, name, ...rest] = path;
   if (section === OLD) return path.slice(1);
   if (name === undefined) return renamed(TOP, path);
@@ -59,7 +59,7 @@ export function oldPathOf(path: KeyPath, old: Old, translation: Old): KeyPath {
   return ["clusters", cluster, "maintenance", ...renamed({ atOnce: ["concurrent"], to: [] }, rest)];
 }
 
-function inCluster(path: KeyPath, cluster: Old): KeyPath {
+function inCluster(path: KeyPath, cluster: OldYamlMap): KeyPath {
   const [key, name, ...rest] = path;
   if (key === "overcommit") return name === undefined ? ["placement"] : ["placement", `${name}Overcommit`];
   if (key === "recovery") return ["recovery", "method"];
@@ -85,7 +85,7 @@ function inCluster(path: KeyPath, cluster: Old): KeyPath {
 function ruleAt(
   key: KeyPath[number] | undefined,
   group: KeyPath[number],
-  { rules }: Old,
+  { rules }: OldYamlMap,
 ): KeyPath | undefined {
   if (key !== "apart" && key !== "spread") return undefined;
   const found = entriesOf(rules).find(([, { separate, spread }]) =>

@@ -5,7 +5,7 @@
 import type { Diagnostic } from "../../scenario/schema/config-node.ts";
 import { HOUR } from "../../text/units.ts";
 import { coresOf } from "./apply/policies.ts";
-import { removal } from "./grammar/rules.ts";
+import { removedSettingError } from "./grammar/rules.ts";
 import type { OldScenario } from "./grammar/scenario.ts";
 
 /**
@@ -20,14 +20,14 @@ export function refusalsOf({ clusters, script = [], randomFaults = true }: OldSc
     const refusals = Object.entries(cluster.instances ?? {})
       .filter(([, { limit, cpu = Infinity }]) => limit !== undefined && coresOf(limit.cpu, cluster) < cpu)
       .map(([group]) =>
-        removal(
+        removedSettingError(
           ["clusters", name, "instances", group, "limit"],
           'instances can always use all of their vCPUs; remove it, and lower "cpu" or "demand" instead',
         ),
       );
     if (randomFaults && maintained.has(name) && (cluster.maintenance?.mistake?.probability ?? 0) > 0)
       refusals.push(
-        removal(
+        removedSettingError(
           ["clusters", name, "maintenance", "mistake"],
           'operator errors occur in recurring maintenance, but not in "maintain" events of a script; remove either this setting or those events',
         ),
@@ -40,7 +40,7 @@ export function refusalsOf({ clusters, script = [], randomFaults = true }: OldSc
  * Returns a warning if the old key `demandStep`, the interval between changes of CPU demand, is above one
  * hour. A longer interval only traded accuracy for speed, and is now ignored.
  */
-export function supersededIn({ demandStep = HOUR }: OldScenario): Diagnostic[] {
+export function ignoredDemandStepWarnings({ demandStep = HOUR }: OldScenario): Diagnostic[] {
   const message = "demand now changes hourly, so this longer step is ignored; remove it";
   return demandStep > HOUR ? [{ path: ["demandStep"], message, atKey: true }] : [];
 }

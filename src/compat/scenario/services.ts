@@ -6,12 +6,12 @@
 import { majority } from "../../model/structure/terms.ts";
 import { timeOf } from "./failures.ts";
 import { NameTranslator } from "./names.ts";
-import { compact, entriesOf, isMap, isSame, mapOf, type Old, oneOrList } from "./old.ts";
+import { compact, entriesOf, isMap, isSame, mapOf, type OldYamlMap, oneOrList } from "./old.ts";
 
 /**
  * Returns the `services` section in the current format for the 0.1.0 scenario `old`, including its quorums.
  */
-export function servicesOf(old: Old): Old {
+export function servicesOf(old: OldYamlMap): OldYamlMap {
   const { services, quorums, cost } = old;
   const names = new NameTranslator(old);
   const definitions = mapOf(quorums);
@@ -52,7 +52,7 @@ function membersOf(members: unknown, names: NameTranslator): string[] {
   return [members ?? []].flat().flatMap((set) => (isMap(set) ? groupNamed(set, names, true) : []));
 }
 
-function groupNamed({ instances, hosts }: Old, names: NameTranslator, isCounted: boolean): string[] {
+function groupNamed({ instances, hosts }: OldYamlMap, names: NameTranslator, isCounted: boolean): string[] {
   if (instances !== undefined) return [names.instances(String(instances), isCounted)];
   return hosts === undefined ? [] : names.hosts(String(hosts), isCounted);
 }
@@ -62,11 +62,11 @@ function groupNamed({ instances, hosts }: Old, names: NameTranslator, isCounted:
  * and the service already requires a quorum of that group. `groups` names the groups whose quorum is
  * required.
  */
-function isImplied(term: Old, groups: readonly string[], names: NameTranslator): boolean {
+function isImplied(term: OldYamlMap, groups: readonly string[], names: NameTranslator): boolean {
   return term.atLeast === 1 && groupNamed(term, names, true).some((name) => groups.includes(name));
 }
 
-function needOf(term: Old, names: NameTranslator): string[] {
+function needOf(term: OldYamlMap, names: NameTranslator): string[] {
   const { domain, service, services, atLeast } = term;
   const others = [domain ?? service ?? services ?? []].flat().map(String);
   const members = [...groupNamed(term, names, atLeast !== undefined), ...others];
@@ -80,7 +80,11 @@ function needOf(term: Old, names: NameTranslator): string[] {
  * `etcd` or `api`. It also merges only the last control plane listed, so that the order of services is
  * preserved.
  */
-export function foldTenants(scenario: Old, name: string, { count, cluster }: Old): void {
+export function mergeTenantServices(
+  scenario: OldYamlMap,
+  name: string,
+  { count, cluster }: OldYamlMap,
+): void {
   const instances = mapOf(mapOf(mapOf(scenario.clusters)[String(cluster)]).instances) as Record<
     string,
     unknown
@@ -88,7 +92,7 @@ export function foldTenants(scenario: Old, name: string, { count, cluster }: Old
   const services = mapOf(scenario.services) as Record<string, unknown>;
   const tenants = Array.from({ length: Number(count) }, (_, i) => `${name}-${i + 1}`);
   const [first] = tenants;
-  const areEqual = (entries: Old, suffix: string, of: (entry: Old) => unknown) =>
+  const areEqual = (entries: OldYamlMap, suffix: string, of: (entry: OldYamlMap) => unknown) =>
     tenants.every((tenant) =>
       isSame(of(mapOf(entries[`${tenant}${suffix}`])), of(mapOf(entries[`${first}${suffix}`]))),
     );

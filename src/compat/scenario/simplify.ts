@@ -1,5 +1,5 @@
 /** Simplifies a converted scenario by removing the values whose absence does not change its meaning. */
-import { isMap, isSame, mapOf, type Old } from "./old.ts";
+import { isMap, isSame, mapOf, type OldYamlMap } from "./old.ts";
 
 type Tree = Record<string, unknown>;
 
@@ -15,12 +15,12 @@ const ALWAYS_KEPT = new Set(["cpu", "memory", "network", "platform", "title"]);
 export function simplify(
   scenario: Tree,
   meaningOf: (scenario: Tree) => string | undefined,
-  base: Old = {},
+  base: OldYamlMap = {},
 ): Tree {
   const wanted = meaningOf(scenario);
   if (wanted === undefined) return scenario;
   const result = structuredClone(scenario);
-  const tryReset = (parent: Tree, key: string, to: Old): void => {
+  const tryReset = (parent: Tree, key: string, to: OldYamlMap): void => {
     const value = parent[key];
     const other = to[key];
     if (isSame(value, other) || ALWAYS_KEPT.has(key)) return;

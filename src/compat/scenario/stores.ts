@@ -2,7 +2,7 @@
 import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import { PLATFORMS, storesOf } from "./defaults.ts";
 import { timeOf } from "./failures.ts";
-import { compact, entriesOf, isSame, mapOf, type Old } from "./old.ts";
+import { compact, entriesOf, isSame, mapOf, type OldYamlMap } from "./old.ts";
 import type { DomainTranslator } from "./places.ts";
 
 /**
@@ -32,17 +32,17 @@ export interface Disks {
    * Returns the value of an instance group's scenario key `storage`, or undefined if the group uses the same
    * storage as its cluster.
    */
-  readonly ofGroup: (group: Old) => unknown;
+  readonly ofGroup: (group: OldYamlMap) => unknown;
 }
 
 /**
  * Translates the datastores of a 0.1.0 cluster into `storage` values for the cluster and its instance groups.
  */
-export function disksOf(cluster: Old, places: DomainTranslator): Disks {
+export function disksOf(cluster: OldYamlMap, places: DomainTranslator): Disks {
   const platform = String(cluster.platform);
-  const stores = storesOf(platform, mapOf(cluster.storage) as Readonly<Record<string, Old>>);
+  const stores = storesOf(platform, mapOf(cluster.storage) as Readonly<Record<string, OldYamlMap>>);
   const byDefault = PLATFORMS[platform].storage;
-  const storageOf = ({ storage = byDefault }: Old): unknown => {
+  const storageOf = ({ storage = byDefault }: OldYamlMap): unknown => {
     const name = String(storage);
     if (!Object.hasOwn(stores, name)) return name === "ephemeral" ? "empty" : name;
     return stores[name].domain ?? replicatedOf(platform, name, stores[name], places);
@@ -59,7 +59,12 @@ export function disksOf(cluster: Old, places: DomainTranslator): Disks {
   };
 }
 
-function replicatedOf(platform: string, name: string, store: Old, places: DomainTranslator): Old {
+function replicatedOf(
+  platform: string,
+  name: string,
+  store: OldYamlMap,
+  places: DomainTranslator,
+): OldYamlMap {
   const { kind, hasWitnesses, copies: byDefault } = storeKindOf(platform, name);
   const { replicas: copies, witnesses, over, rebuildAfter, restore } = store;
   const witness = witnesses ?? (PLATFORMS[platform].hasPlainStores ? 0 : undefined);

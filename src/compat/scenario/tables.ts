@@ -6,13 +6,13 @@ import { parseCsv, positionIn } from "../../text/csv.ts";
 import { parseIsoTime } from "../../text/iso-time.ts";
 import { parseUnit } from "../../text/units.ts";
 import type { OldTrace } from "./grammar/scenario.ts";
-import { isMap, type Old } from "./old.ts";
+import { isMap, type OldYamlMap } from "./old.ts";
 
 /** Returns the content of the file `name`, which the scenario refers to at `path`. */
-export type TextAt = (name: string, path: KeyPath) => string;
+export type ReferencedFileReader = (name: string, path: KeyPath) => string;
 
 /** The outages of a trace, sorted by start. Times are in seconds from the beginning of the trace. */
-export interface Recording {
+export interface RecordedOutages {
   readonly length: number;
   readonly outages: readonly TraceOutage[];
 }
@@ -28,7 +28,11 @@ interface TraceOutage {
  * Returns the 0.1.0 scenario `old` with each empirical distribution's `values` read from the CSV file that
  * the distribution names.
  */
-export function withObservations(old: Old, textAt: TextAt, errors: Diagnostic[]): Old {
+export function withObservations(
+  old: OldYamlMap,
+  textAt: ReferencedFileReader,
+  errors: Diagnostic[],
+): OldYamlMap {
   function visit(value: unknown, path: KeyPath): unknown {
     if (Array.isArray(value)) return value.map((item, i) => visit(item, [...path, i]));
     if (!isMap(value)) return value;
@@ -45,14 +49,19 @@ export function withObservations(old: Old, textAt: TextAt, errors: Diagnostic[])
       errors.push({ path: [...path, "file"], message: `${file}:${invalid.line}: the value is not a number` });
     return { ...value, values: rows.map(({ cells }) => `${cells.column}${unit}`) };
   }
-  return visit(old, []) as Old;
+  return visit(old, []) as OldYamlMap;
 }
 
 /**
  * Reads the outage log that a 0.1.0 scenario describes in `trace`. Problems are added to `errors`, and the
  * result is then meaningless.
  */
-export function readTrace(trace: OldTrace, path: KeyPath, textAt: TextAt, errors: Diagnostic[]): Recording {
+export function readTrace(
+  trace: OldTrace,
+  path: KeyPath,
+  textAt: ReferencedFileReader,
+  errors: Diagnostic[],
+): RecordedOutages {
   const { file, component, start, end, duration, unit } = trace;
   const before = errors.length;
   const columns = { component, start, ...(end === undefined ? { duration: String(duration) } : { end }) };
@@ -120,7 +129,7 @@ function rowsOf(
   file: string,
   columns: Readonly<Record<string, string>>,
   path: KeyPath,
-  textAt: TextAt,
+  textAt: ReferencedFileReader,
   errors: Diagnostic[],
 ): { line: number; cells: Record<string, string> }[] {
   const text = textAt(file, [...path, "file"]);

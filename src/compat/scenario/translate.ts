@@ -3,12 +3,12 @@
  * simplify.ts removes those that equal their defaults, and losses.ts finds the settings that were lost.
  */
 import { clusterOf, scriptLine, type TranslationContext } from "./clusters.ts";
-import { byShare, timeOf } from "./failures.ts";
+import { mapByPercentage, timeOf } from "./failures.ts";
 import { expandHosted } from "./hosted.ts";
-import { amountOf, compact, entriesOf, hostGroupsOf, isMap, mapOf, type Old } from "./old.ts";
+import { amountOf, compact, entriesOf, hostGroupsOf, isMap, mapOf, type OldYamlMap } from "./old.ts";
 import { DomainTranslator } from "./places.ts";
-import { foldTenants, servicesOf } from "./services.ts";
-import type { Recording } from "./tables.ts";
+import { mergeTenantServices, servicesOf } from "./services.ts";
+import type { RecordedOutages } from "./tables.ts";
 import { addTriggeredFailures } from "./triggered-failures.ts";
 
 interface TranslateOptions {
@@ -16,8 +16,8 @@ interface TranslateOptions {
    * When translating a variant, its baseline scenario in the current format. A maintenance rollout that also
    * exists in the baseline keeps the baseline's name.
    */
-  readonly base?: Old;
-  readonly recordings?: ReadonlyMap<string, Recording>;
+  readonly base?: OldYamlMap;
+  readonly recordings?: ReadonlyMap<string, RecordedOutages>;
   /**
    * True if the translated scenario will be simulated, and false if it is for `quorate convert`. When true,
    * failure domains keep their `level`, the label that groups them in a 0.1.0 file. The code in apply/ needs
@@ -30,7 +30,7 @@ interface TranslateOptions {
  * Translates the 0.1.0 scenario `written`, which must have passed the grammar check, to the current format.
  */
 export function translate(
-  written: Old,
+  written: OldYamlMap,
   { base = {}, recordings, isForRun = false }: TranslateOptions,
 ): Record<string, unknown> {
   const old = expandHosted(written).expanded;
@@ -46,7 +46,7 @@ export function translate(
     crews: Object.keys(mapOf(crews)),
     levelCalled: (level) => (isForRun ? level : places.called(level)),
   };
-  const translated = clusters.map(([name, cluster], i): [string, Old] => {
+  const translated = clusters.map(([name, cluster], i): [string, OldYamlMap] => {
     const { instances, ...others } = clusterOf(cluster, context);
     return [name, compact({ ...others, instances, cost: i === 0 ? costsOf(mapOf(cost)) : undefined })];
   });
@@ -66,7 +66,8 @@ export function translate(
     services: Object.keys(services).length === 0 ? undefined : services,
   });
   addTriggeredFailures(old, scenario);
-  for (const [name, hosted] of entriesOf(written.hostedControlPlanes)) foldTenants(scenario, name, hosted);
+  for (const [name, hosted] of entriesOf(written.hostedControlPlanes))
+    mergeTenantServices(scenario, name, hosted);
   return scenario;
 }
 
@@ -107,8 +108,12 @@ const ONCE = "100000y";
  * can still be maintained at the same time. `base` holds the baseline's `changes`, whose entry names are
  * reused for the same clusters.
  */
-function changesOf(clusters: readonly [string, Old][], base: Old, crews: readonly string[]): Old | undefined {
-  const changes = new Map<string, Old>();
+function changesOf(
+  clusters: readonly [string, OldYamlMap][],
+  base: OldYamlMap,
+  crews: readonly string[],
+): OldYamlMap | undefined {
+  const changes = new Map<string, OldYamlMap>();
   for (const [name, { maintenance, hosts }] of clusters) {
     const {
       every = "never",
@@ -143,10 +148,10 @@ function changesOf(clusters: readonly [string, Old][], base: Old, crews: readonl
  * rollout. The repair settings are copied from the host failure that the patch triggers.
  */
 function badPatchOf(
-  { failure, probability: chance, after, noticed, share }: Old,
-  hosts: Old,
+  { failure, probability: chance, after, noticed, share }: OldYamlMap,
+  hosts: OldYamlMap,
   crews: readonly string[],
-): Old | undefined {
+): OldYamlMap | undefined {
   const described = hostGroupsOf(hosts).map(([, { failures }]) => mapOf(mapOf(failures)[String(failure)]));
   const { repair, mttr, crew } = described.find((mode) => (mode.repair ?? mode.mttr) !== undefined) ?? {};
   if (repair === undefined && mttr === undefined) return undefined;
@@ -156,7 +161,7 @@ function badPatchOf(
     after:
       harmed === 1
         ? timeOf(after)
-        : byShare([
+        : mapByPercentage([
             [harmed, timeOf(after)],
             [1 - harmed, "never"],
           ]),
@@ -168,7 +173,7 @@ function badPatchOf(
 }
 
 /** Translates the top-level cost items of 0.1.0 into the named costs of a cluster. */
-function costsOf({ items }: Old): Old | undefined {
+function costsOf({ items }: OldYamlMap): OldYamlMap | undefined {
   if (!isMap(items)) return undefined;
   return Object.fromEntries(
     entriesOf(items).map(([name, { amount, count = 1, optional }]) => {

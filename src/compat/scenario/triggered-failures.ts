@@ -3,13 +3,13 @@
  * have the scenario key `chance`.
  */
 import { timeOf } from "./failures.ts";
-import { compact, entriesOf, isMap, mapOf, type Old } from "./old.ts";
+import { compact, entriesOf, isMap, mapOf, type OldYamlMap } from "./old.ts";
 
 /**
  * Translates failures that another event triggers, such as a common cause or maintenance, from the 0.1.0
  * scenario `old` and adds them to `scenario`. Skips those that the current format cannot express.
  */
-export function addTriggeredFailures(old: Old, scenario: Old): void {
+export function addTriggeredFailures(old: OldYamlMap, scenario: OldYamlMap): void {
   for (const [name, cause] of entriesOf(old.commonCauses)) {
     const { when, hits, probability: chance = "100%", spread, mtbf } = cause;
     const { cluster, domain, group, in: place, failure } = mapOf(hits);
@@ -42,7 +42,12 @@ export function addTriggeredFailures(old: Old, scenario: Old): void {
  * - Common cause (no `chance`): gives `failure` the setting `change.hits`, which says which components fail
  *   together.
  */
-function changeFailure(owners: readonly Old[], failure: string, name: string, change: Old): void {
+function changeFailure(
+  owners: readonly OldYamlMap[],
+  failure: string,
+  name: string,
+  change: OldYamlMap,
+): void {
   const known = owners.map(({ failures }) => mapOf(failures)[failure]);
   if (known.length === 0 || !known.every((mode) => isMap(mode) && (mode.repair ?? mode.mttr) !== undefined))
     return;
@@ -55,15 +60,15 @@ function changeFailure(owners: readonly Old[], failure: string, name: string, ch
   });
 }
 
-function hostsOf(scenario: Old, cluster: unknown, group?: unknown): Old[] {
+function hostsOf(scenario: OldYamlMap, cluster: unknown, group?: unknown): OldYamlMap[] {
   const groups = entriesOf(mapOf(mapOf(scenario.clusters)[String(cluster)]).hosts);
   return groups.filter(([name]) => group === undefined || name === group).map(([, hosts]) => hosts);
 }
 
-function domainOf(scenario: Old, domain: unknown): Old[] {
+function domainOf(scenario: OldYamlMap, domain: unknown): OldYamlMap[] {
   return entriesOf(scenario.domains).flatMap(([name, spec]) => (name === domain ? [spec] : []));
 }
 
-function nameOf({ domain, cluster, group }: Old): string {
+function nameOf({ domain, cluster, group }: OldYamlMap): string {
   return domain === undefined ? [cluster, ...(group === undefined ? [] : [group])].join("/") : String(domain);
 }

@@ -1,12 +1,12 @@
 /** Expresses a converted variant as overrides of the converted baseline, keyed by path. */
 import { pathText } from "../../scenario/paths.ts";
-import { isMap, isSame, keysOf, mapOf, type Old } from "./old.ts";
+import { isMap, isSame, keysOf, mapOf, type OldYamlMap } from "./old.ts";
 
 /**
  * Returns the overrides (values by dotted path) that turn the scenario `before` into `after`. `full` is
  * `before` with its defaults filled in.
  */
-export function changesOf(before: Old, after: Old, full: Old): Old {
+export function overridesBetween(before: OldYamlMap, after: OldYamlMap, full: OldYamlMap): OldYamlMap {
   return Object.fromEntries(
     changesBetween(before, after, full).map(([path, value]) => [pathText(path), value]),
   );
@@ -20,7 +20,12 @@ type PathOverride = readonly [path: readonly string[], value: unknown];
  * `before` with its defaults filled in. A nested map that is in neither `before` nor `full` becomes a single
  * override.
  */
-function changesBetween(before: Old, after: Old, full: Old, path: readonly string[] = []): PathOverride[] {
+function changesBetween(
+  before: OldYamlMap,
+  after: OldYamlMap,
+  full: OldYamlMap,
+  path: readonly string[] = [],
+): PathOverride[] {
   return keysOf(before, after).flatMap((key): PathOverride[] => {
     const [from, to] = [before[key], after[key]];
     if (isSame(from, to)) return [];
@@ -42,7 +47,7 @@ function changesBetween(before: Old, after: Old, full: Old, path: readonly strin
  * - The map has several keys, and all of them change. The exception is a change that drops keys and adds
  *   none, because the loader rejects such a replacement as a likely mistake.
  */
-function isReplaced(from: unknown, to: Old, full: unknown): boolean {
+function isReplaced(from: unknown, to: OldYamlMap, full: unknown): boolean {
   if (!isMap(from ?? full)) return true;
   const before = mapOf(from);
   const keys = keysOf(before, to);

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { z } from "zod";
 import { entryExists, textOfFile } from "../../storage/folder/entries.ts";
-import { CHECKSUMS_FILE, FILES_FILE, RUN_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
+import { CHECKSUMS_FILE, REFERENCED_FILES_FILE, RUN_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
 
 const RUN = z.object({
   quorate: z.literal("0.1.0"),
@@ -17,7 +17,7 @@ export function filesOfFormat1(folder: string): string[] | undefined {
   return [
     RUN_FILE,
     ...Object.keys(run.tables),
-    ...[SCENARIO_FILE, FILES_FILE].filter((name) => entryExists(join(folder, name))),
+    ...[SCENARIO_FILE, REFERENCED_FILES_FILE].filter((name) => entryExists(join(folder, name))),
     ...run.variants.map((variant) => `${variant.folder}/${CHECKSUMS_FILE}`),
   ].sort();
 }

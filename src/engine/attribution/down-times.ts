@@ -1,6 +1,6 @@
 /** Records when and why each component was unavailable, in the form of an outage log, for backtesting. */
 
-import { engineCause } from "../../model/parts.ts";
+import { builtInCauseIndex } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import { HOST_IN_MAINTENANCE } from "../state/phases.ts";
@@ -43,7 +43,7 @@ export class DownTimes extends Listener {
     const work = model.changes.flatMap(({ stages }) => stages.flatMap((stage) => stage.work ?? []));
     this.plannedCauses = new Set([
       ...(["maintenance", "rollout", "rebalancing", "warning"] as const).map((cause) =>
-        engineCause(model, cause),
+        builtInCauseIndex(model, cause),
       ),
       ...work.map((process) => model.processes[process].cause),
     ]);

@@ -20,7 +20,7 @@ import { CausalChains } from "./causal-chains.ts";
 import { Counterfactual } from "./counterfactual.ts";
 import { FaultTree, type IncidentVisitor } from "./fault-tree.ts";
 import { servicesDependingOnGroups } from "./group-readers.ts";
-import type { PartTimes } from "./part-times.ts";
+import type { ComponentFailedTimes } from "./part-times.ts";
 import { PhaseResolver } from "./phase-resolver.ts";
 import { NO_PHASE, PHASES } from "./phases.ts";
 import { PlannedTimes } from "./planned-times.ts";
@@ -44,7 +44,7 @@ export class OutageAttribution {
   private readonly engine: Engine;
   private readonly numbering: Parts;
   private readonly incidents: Incidents;
-  private readonly partTimes: PartTimes;
+  private readonly partTimes: ComponentFailedTimes;
   private readonly terms: RequirementCache;
   private readonly tree: FaultTree;
   private readonly counterfactual: Counterfactual;
@@ -110,7 +110,7 @@ export class OutageAttribution {
     this.found[this.foundCount++] = part;
   };
 
-  constructor(context: Context, reasons: Reasons, incidents: Incidents, partTimes: PartTimes) {
+  constructor(context: Context, reasons: Reasons, incidents: Incidents, partTimes: ComponentFailedTimes) {
     const { model, engine, state, parts } = context;
     this.model = model;
     this.engine = engine;

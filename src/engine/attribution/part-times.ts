@@ -15,7 +15,7 @@ import type { Context } from "../mechanisms/context.ts";
 import type { CurrentSamplePath } from "../state/path.ts";
 
 /** Measures how long each component was itself failed, from failure to repair. */
-export class PartTimes {
+export class ComponentFailedTimes {
   private readonly engine: Engine;
   private readonly warmUp: number;
   private readonly path: CurrentSamplePath;

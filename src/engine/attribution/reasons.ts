@@ -35,7 +35,7 @@ import {
   RESTART,
   STORAGE,
 } from "./phases.ts";
-import { RoleRecords } from "./role-records.ts";
+import { PrimaryLossRecords } from "./role-records.ts";
 import { type RequirementShortfall, ShortfallCache, STALLED, UNREACHABLE } from "./shortfalls.ts";
 
 /** Looks up which components store an instance's volume. */
@@ -132,7 +132,7 @@ export class Reasons {
   readonly isSuspected: Uint8Array;
   /** Holds 1 for each Kubernetes node that is NotReady. */
   readonly isUnready: Uint8Array;
-  readonly roles: RoleRecords;
+  readonly roles: PrimaryLossRecords;
   readonly shortfalls: ShortfallCache;
   /** The component index of the VM that backs each nested host, or -1 for a physical host. */
   readonly outerOf: Int32Array;
@@ -217,7 +217,7 @@ export class Reasons {
     this.detectsGhosts = arrays.uint8(model.clusters.length);
     this.isSuspected = arrays.uint8(model.hosts.length);
     this.isUnready = arrays.uint8(model.hosts.length);
-    this.roles = new RoleRecords(context);
+    this.roles = new PrimaryLossRecords(context);
     this.votersOf = model.stores.map((store) => votersAndLinks(model, store).map((part) => parts.of(part)));
     this.shortfalls = new ShortfallCache(context, this.up);
     this.outerOf = Int32Array.from(model.hosts, ({ nestedIn }) =>

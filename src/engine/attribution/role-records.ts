@@ -19,7 +19,7 @@ const PHASE_OF_WAIT: Readonly<Record<RoleWait, Phase>> = {
  * Records, for each service without a primary, which incident took the primary down and what the failover is
  * waiting for.
  */
-export class RoleRecords {
+export class PrimaryLossRecords {
   /** For each service with a vacant role, the incident in which it lost its primary. */
   readonly incident: Int32Array;
   /** For each service with a vacant role, the component that was its primary. */

@@ -24,7 +24,7 @@ export interface TermState {
 }
 
 /** Callbacks that explain why a component is down. */
-export interface Explainer {
+export interface DownReasonCallbacks {
   /**
    * Returns the incident that keeps the component `part` down, or `MULTI_CAUSE` if no single incident is
    * responsible.
@@ -49,7 +49,7 @@ export interface Explainer {
 export class RequirementCache {
   private readonly parts: Parts;
   private readonly reasons: Reasons;
-  private readonly explainer: Explainer;
+  private readonly explainer: DownReasonCallbacks;
   private readonly ofService: readonly (readonly TermState[])[];
   private readonly ofCluster: readonly TermState[];
   private readonly members: RequirementMembers[] = [];
@@ -87,7 +87,7 @@ export class RequirementCache {
    */
   private readonly clusterPhases: Int8Array;
 
-  constructor(model: Model, parts: Parts, reasons: Reasons, explainer: Explainer) {
+  constructor(model: Model, parts: Parts, reasons: Reasons, explainer: DownReasonCallbacks) {
     this.parts = parts;
     this.reasons = reasons;
     this.explainer = explainer;

@@ -24,14 +24,14 @@ export type Subscriber = Listener | EventHandlers;
 const CAN_GENERATE_CODE = "process" in globalThis;
 
 /** Returns whether `subscriber` has a handler for the event `name`, other than the inherited empty method. */
-export function handles(subscriber: Subscriber, name: EventName): boolean {
+export function hasHandlerFor(subscriber: Subscriber, name: EventName): boolean {
   return subscriber[name] !== undefined && subscriber[name] !== Events.prototype[name];
 }
 
 /** Makes each method of `events` call, in order, the `listeners` that handle that event. */
 export function connect(events: Events, listeners: readonly Subscriber[]): void {
   for (const name of EVENT_NAMES) {
-    const subscribers = listeners.filter((listener) => handles(listener, name));
+    const subscribers = listeners.filter((listener) => hasHandlerFor(listener, name));
     const value = (CAN_GENERATE_CODE ? generatedDispatcher : loopingDispatcher)(name, subscribers);
     // Use `defineProperty`, because adding a property for every event by plain assignment would make V8 store
     // the object as a slow hash table.

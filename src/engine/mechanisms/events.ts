@@ -8,7 +8,7 @@
 import type { StorageHostChange } from "../../model/datastores.ts";
 import type { Effect } from "../../model/effects.ts";
 import type { PlacementRefusal } from "../../model/placement-refusals.ts";
-import type { EvacuationFailure, WithheldBy } from "../../model/policies/recovery.ts";
+import type { EvacuationFailure, NotDeclaredDeadReason } from "../../model/policies/recovery.ts";
 import type { SilentVoter } from "../../model/quorums.ts";
 import type { TimelineEvent } from "../timeline/table.ts";
 import type { Obstacle } from "./changes/obstacles.ts";
@@ -165,7 +165,7 @@ export class Events extends SiteEvents {
    * A host is due to be declared dead, but the platform holds back, for example because too few hosts are
    * healthy. The host's instances must be restarted manually.
    */
-  verdictWithheld(_host: number, _reason: WithheldBy): void {}
+  verdictWithheld(_host: number, _reason: NotDeclaredDeadReason): void {}
   /**
    * A host that the platform had declined to declare dead (see `verdictWithheld`) has gone down, so its
    * instances need a manual restart.

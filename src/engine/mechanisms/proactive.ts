@@ -14,7 +14,7 @@
 import { sample } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";
 import { ShortLists } from "../../kernel/short-lists.ts";
-import { engineCause } from "../../model/parts.ts";
+import { builtInCauseIndex } from "../../model/parts.ts";
 import { RUNNING } from "../state/phases.ts";
 import type { Context, Mechanism } from "./context.ts";
 import type { Migrations } from "./migration/migration.ts";
@@ -70,7 +70,7 @@ export class ProactiveHa implements Mechanism {
     const { model, engine } = context;
     const { timers, arrays } = engine;
     const count = model.hosts.length;
-    this.cause = engineCause(model, "warning");
+    this.cause = builtInCauseIndex(model, "warning");
     this.delayTimer = timers.block(count, (host) => this.chooseReaction(host));
     this.evacuateTimer = timers.block(count, (host) => this.evacuate(host));
     this.retryTimer = timers.block(count, (host) => this.evacuate(host));

@@ -10,7 +10,7 @@ import { NONE } from "../../kernel/none.ts";
 import { softwareCauses } from "../../model/causes/infrastructure.ts";
 import { scriptedCauses } from "../../model/causes/planned-work.ts";
 import type { Model } from "../../model/model.ts";
-import { engineCause } from "../../model/parts.ts";
+import { builtInCauseIndex } from "../../model/parts.ts";
 import { ColumnLog } from "../../tables/column-log.ts";
 import { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
 import type { OutageAttribution } from "../attribution/outage-attribution.ts";
@@ -153,7 +153,7 @@ export class Availability extends Listener {
     this.sector[service] = this.path.sectorBehind(this.firstService + service);
     this.displacedBy[service] = this.violations.displacedBy;
     this.incidents.serviceLost();
-    if (this.incidents.causeOf(this.incident[service]) === engineCause(this.model, "rebalancing"))
+    if (this.incidents.causeOf(this.incident[service]) === builtInCauseIndex(this.model, "rebalancing"))
       this.path.keepBalancing();
     this.attribution.serviceDown(service);
   }

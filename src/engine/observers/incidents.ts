@@ -12,7 +12,7 @@ import type { Times } from "../../kernel/times.ts";
 import type { Parts } from "../../model/parts.ts";
 import { ColumnLog } from "../../tables/column-log.ts";
 import { INCIDENTS } from "../../tables/tables.ts";
-import type { PartTimes } from "../attribution/part-times.ts";
+import type { ComponentFailedTimes } from "../attribution/part-times.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import type { CurrentSamplePath } from "../state/path.ts";
@@ -21,7 +21,7 @@ import { RowUndoLog } from "./row-undo-log.ts";
 export class Incidents extends Listener {
   readonly rows = new ColumnLog(INCIDENTS);
   private readonly engine: Engine;
-  private readonly partTimes: PartTimes;
+  private readonly partTimes: ComponentFailedTimes;
   private readonly parts: Parts;
   private readonly path: CurrentSamplePath;
   private readonly opened: Int32Array;
@@ -56,7 +56,7 @@ export class Incidents extends Listener {
   /** The undo log of `instanceLostBy` and `isStranded`. */
   private readonly journal: Journal;
 
-  constructor({ model, engine, parts, path }: Context, partTimes: PartTimes) {
+  constructor({ model, engine, parts, path }: Context, partTimes: ComponentFailedTimes) {
     super();
     this.engine = engine;
     this.partTimes = partTimes;

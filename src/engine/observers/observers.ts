@@ -7,11 +7,11 @@ import { simulatesDataLoss } from "../../model/services.ts";
 import type { ColumnLog } from "../../tables/column-log.ts";
 import type { ColumnArray, ColumnBatch, Table } from "../../tables/table.ts";
 import { OutageAttribution } from "../attribution/outage-attribution.ts";
-import { PartTimes } from "../attribution/part-times.ts";
+import { ComponentFailedTimes } from "../attribution/part-times.ts";
 import { ReasonRecorder } from "../attribution/reason-recorder.ts";
 import { Reasons, type VolumeHolders } from "../attribution/reasons.ts";
 import type { Context } from "../mechanisms/context.ts";
-import { type EventHandlers, handles, type Subscriber } from "../mechanisms/dispatcher.ts";
+import { type EventHandlers, hasHandlerFor, type Subscriber } from "../mechanisms/dispatcher.ts";
 import { EVENT_NAMES } from "../mechanisms/events.ts";
 import { Activity } from "./activity.ts";
 import { Availability } from "./availability.ts";
@@ -30,7 +30,7 @@ export class Observers {
   /** The observers' event listeners, in the order in which they must be notified. */
   readonly listeners: readonly Subscriber[];
   readonly reasons: Reasons;
-  private readonly partTimes: PartTimes;
+  private readonly partTimes: ComponentFailedTimes;
   readonly incidents: Incidents;
   private readonly attribution: OutageAttribution;
   private readonly availability: Availability;
@@ -65,7 +65,7 @@ export class Observers {
    * true, they also record one row per live migration.
    */
   constructor(context: Context, holders: VolumeHolders, withMigrations: boolean) {
-    this.partTimes = new PartTimes(context);
+    this.partTimes = new ComponentFailedTimes(context);
     const reasons = new Reasons(context, holders);
     this.reasons = reasons;
     this.incidents = new Incidents(context, this.partTimes);
@@ -121,7 +121,7 @@ export class Observers {
     const ofProcess = (process: number) => attribution.settleAround(owners[process]);
     const settle = () => attribution.settle();
     const all = Object.fromEntries(
-      EVENT_NAMES.filter((name) => handles(recorder, name)).map((name) => [name, settle]),
+      EVENT_NAMES.filter((name) => hasHandlerFor(recorder, name)).map((name) => [name, settle]),
     );
     // A mass outage emits very many of these events. Each affects only the sector of its own component, so
     // downtime is attributed only within that sector.

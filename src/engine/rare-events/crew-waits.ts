@@ -5,7 +5,7 @@
 import { isNever, mean } from "../../kernel/distributions.ts";
 import type { Model } from "../../model/model.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { NEGLIGIBLE_WAIT, RARE_PER_REPLICATION } from "./tuning.ts";
+import { NEGLIGIBLE_WAIT, RARE_FAILURES_PER_REPLICATION } from "./tuning.ts";
 
 /** One kind of work for a crew. */
 interface RepairWork {
@@ -30,7 +30,7 @@ export function congestedCrewQueues(model: Model): number[][] {
     const work = workOf(model, queue);
     const load = work.reduce((sum, { rate, repairs, takes }) => sum + rate * repairs * takes, 0);
     const wait = work
-      .filter(({ rate }) => rate * model.horizon < RARE_PER_REPLICATION)
+      .filter(({ rate }) => rate * model.horizon < RARE_FAILURES_PER_REPLICATION)
       .reduce((sum, rare) => sum + waitBehind(rare, size, load), 0);
     return work.some(({ takes }) => wait > NEGLIGIBLE_WAIT * takes) ? [queue] : [];
   });

@@ -8,7 +8,7 @@ import type { PilotStatistics } from "./pilot-statistics.ts";
 import type { SourceClass } from "./source-classes.ts";
 import {
   FIRST_FAILURE_STRATUM,
-  firstClassOf,
+  firstFailureClassOf,
   hasMissingCopies,
   IN_MAINTENANCE,
   type Strata,
@@ -58,7 +58,7 @@ export function withExploration(branches: Float64Array, cells: PlanCells, events
     return (
       stratum < FIRST_FAILURE_STRATUM ||
       hasMissingCopies(stratum, strata) ||
-      destructive[firstClassOf(stratum, strata)]
+      destructive[firstFailureClassOf(stratum, strata)]
     );
   };
   const extra = pooledShares(cells, events / 3);
@@ -78,7 +78,7 @@ export function withExploration(branches: Float64Array, cells: PlanCells, events
   // `MAX_OVERSAMPLING` limit.
   const mayBurst = (stratum: number): boolean => {
     if (stratum < FIRST_FAILURE_STRATUM) return stratum === IN_MAINTENANCE;
-    const first = usual[firstClassOf(stratum, strata)];
+    const first = usual[firstFailureClassOf(stratum, strata)];
     return first === undefined || branches[first] + extra[first] <= expected[first];
   };
   return branches.map((count, cell) => {
@@ -96,7 +96,7 @@ function pooledShares({ strata, expected, cost }: PlanCells, events: number): Fl
   const pooledCellOf = (cell: number): number => {
     const stratum = Math.floor(cell / classes);
     if (stratum < FIRST_FAILURE_STRATUM) return cell;
-    const pooled = stratumAfter(stratumDepth(stratum, strata), firstClassOf(stratum, strata), {
+    const pooled = stratumAfter(stratumDepth(stratum, strata), firstFailureClassOf(stratum, strata), {
       classes,
     });
     return pooled * classes + (cell % classes);

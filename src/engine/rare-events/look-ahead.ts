@@ -10,7 +10,7 @@ import { sectorsOf } from "./sectors.ts";
 import { CHECKS_PER_HALVING } from "./tuning.ts";
 
 /** The services that a branch of `weight` leaves degraded at `time`. */
-export interface Leftover {
+export interface ResidualDegradation {
   readonly services: readonly number[];
   readonly time: number;
   readonly weight: number;
@@ -42,7 +42,7 @@ export class LookAhead {
    * Returns the services in `sectors` that the branch that has just ended leaves degraded a day later.
    * Returns undefined if there are none, or if this branch is not checked.
    */
-  checkBranch(sectors: readonly number[]): Leftover | undefined {
+  checkBranch(sectors: readonly number[]): ResidualDegradation | undefined {
     const { model, engine, parts, path } = this.simulation.context;
     const { ofPart } = sectorsOf(model);
     const degraded = this.healthy.filter(
@@ -65,7 +65,7 @@ export class LookAhead {
    * Adds the weight of `leftover` to `leftDegraded` for each of its services that would not be degraded
    * without the branch. The current path must be the branch's parent.
    */
-  checkParent({ services, time, weight }: Leftover): void {
+  checkParent({ services, time, weight }: ResidualDegradation): void {
     const anyway = this.degradedAt(time, services);
     for (const service of services) if (!anyway.includes(service)) this.leftDegraded[service] += weight;
   }

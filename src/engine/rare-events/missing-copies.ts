@@ -4,21 +4,23 @@
  */
 import type { DataServices } from "../mechanisms/failover/data-services.ts";
 import type { PrimaryRole } from "../mechanisms/failover/role.ts";
-import { copyLevel } from "./strata.ts";
-import { ROLES_MAX } from "./tuning.ts";
+import { missingCopiesRank } from "./strata.ts";
+import { COPY_TRACKED_SERVICES_MAX } from "./tuning.ts";
 
 export class MissingCopies {
   private readonly roles: readonly PrimaryRole[];
 
   constructor(data: DataServices | undefined) {
-    this.roles = (data?.roles ?? []).filter(({ copies }) => copies.members.length > 1).slice(0, ROLES_MAX);
+    this.roles = (data?.roles ?? [])
+      .filter(({ copies }) => copies.members.length > 1)
+      .slice(0, COPY_TRACKED_SERVICES_MAX);
   }
 
   get isWatching(): boolean {
     return this.roles.length > 0;
   }
 
-  /** Returns the highest `copyLevel` of any service. */
+  /** Returns the highest `missingCopiesRank` of any service. */
   level(): number {
     let level = 0;
     for (const role of this.roles) level = Math.max(level, levelOf(role));
@@ -34,5 +36,5 @@ function levelOf({ copies, holder, isHeld }: PrimaryRole): number {
     if (!copies.hasData(member)) empty++;
     else if (isCutOff || !copies.isUp(member)) missing++;
   }
-  return copyLevel(missing + empty, empty);
+  return missingCopiesRank(missing + empty, empty);
 }

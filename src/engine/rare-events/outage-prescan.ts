@@ -24,7 +24,7 @@ import type { SourceClass } from "./source-classes.ts";
 import { FIRST_FAILURE_STRATUM, UNDISTURBED } from "./strata.ts";
 import { DEFAULT_BRANCH_EVENTS, OUTAGE_PRESCAN } from "./tuning.ts";
 import { expectedFailures, timedSources } from "./unforced-classes.ts";
-import { meanTally, rareDraws } from "./unforced-effects.ts";
+import { meanDrawFigure, rareFailuresOnDemand } from "./unforced-effects.ts";
 
 /** An outage that followed forced failures in a prescan. */
 export interface PrescannedOutage {
@@ -155,14 +155,14 @@ class Prescan {
 
   /** Repeats `round` for each rare failure on demand that cannot be forced, with a raised chance. */
   private outagesAfterRareDraws(plan: BranchPlan, round: Round): PrescannedOutage[] {
-    return rareDraws([round.statistics.probed!], 1).flatMap(({ raised }) => {
+    return rareFailuresOnDemand([round.statistics.probed!], 1).flatMap(({ raised }) => {
       // A round expects only three such failures, so one prescan in twenty would see none if it ran a single
       // round.
       const samples: PrescannedOutage[][] = [];
       while (samples.length < OUTAGE_PRESCAN.rounds && this.canRepeat(round)) {
         const { outages, statistics } = this.simulate(plan, { raised });
         const [usual, added] = (["weighted", "added"] as const).map((figure) =>
-          meanTally([statistics.probed!], raised.kind, figure),
+          meanDrawFigure([statistics.probed!], raised.kind, figure),
         );
         samples.push(added > 0 ? scaled(outages, usual / (usual + added)) : []);
       }

@@ -26,23 +26,23 @@ import {
   pilotStatisticsFor,
 } from "./pilot-statistics.ts";
 import { PlanForecast, type PlanGoal } from "./plan-forecast.ts";
-import { focusedOn, similarServices, withGroupMeans } from "./similar-services.ts";
+import { pilotFocusedOn, similarServices, withGroupMeans } from "./similar-services.ts";
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
 import {
-  BRANCH_EVENTS,
+  BRANCH_EVENT_BUDGET,
+  BRANCHES_AFTER_FIRST_ROUND,
   CANDIDATE_FRACTIONS,
   COPY_COST_IN_EVENTS,
   EARLY_SAFEGUARDS,
-  EXPLORATION,
+  EXTRA_PILOT_ROUNDS,
   FINAL_SAFEGUARDS,
-  FIRST_BRANCHES,
   LARGE_MODEL_EVENTS,
   LATE_SAFEGUARDS,
   MEASURING_REPLICATIONS_MIN,
   NEGLIGIBLE_SHARE,
   PILOT_EXTENSION,
+  PILOT_ROUND_REPLICATIONS,
   PILOT_STOPPING_LIMITS,
-  ROUNDS,
   UNLUCKY_PLACEMENTS_PER_RUN,
   VARIANCE_ROUND,
 } from "./tuning.ts";
@@ -73,7 +73,7 @@ export class PilotPlanner {
   private readonly focus: readonly number[] | undefined;
   private readonly goal: PlanGoal;
   private readonly hasPrior: boolean;
-  private explorationsLeft = EXPLORATION.rounds;
+  private explorationsLeft = EXTRA_PILOT_ROUNDS.rounds;
   private extensionsLeft = PILOT_EXTENSION.rounds;
   /** The budget for the branches of a replication in the latest planned round, in events. */
   private roundEvents = 0;
@@ -105,7 +105,7 @@ export class PilotPlanner {
     this.plan = prior?.plan ?? firstPlan(this.sources, model);
     this.destructive = destructiveClasses(model, this.sources);
     this.similar = similarServices(model);
-    const rounds = this.statistics.isDeep ? ROUNDS.deep : ROUNDS.usual;
+    const rounds = this.statistics.isDeep ? PILOT_ROUND_REPLICATIONS.deep : PILOT_ROUND_REPLICATIONS.usual;
     this.roundsLeft = this.hasPrior ? rounds.slice(-1) : rounds;
   }
 
@@ -150,8 +150,14 @@ export class PilotPlanner {
     const forecast = new PlanForecast(this.model, pooled, this.goal);
     const { nominalEvents } = forecast;
     const eventCost = relativeEventCost(this.model);
-    const full = Math.max(BRANCH_EVENTS.least / eventCost, BRANCH_EVENTS.perNominalEvent * nominalEvents);
-    const rounds = nominalEvents * eventCost > LARGE_MODEL_EVENTS ? ROUNDS.large : ROUNDS.usual;
+    const full = Math.max(
+      BRANCH_EVENT_BUDGET.least / eventCost,
+      BRANCH_EVENT_BUDGET.perNominalEvent * nominalEvents,
+    );
+    const rounds =
+      nominalEvents * eventCost > LARGE_MODEL_EVENTS
+        ? PILOT_ROUND_REPLICATIONS.large
+        : PILOT_ROUND_REPLICATIONS.usual;
     if (isFirst) {
       this.roundEvents = pooled.isDeep ? full : Math.min(full, Math.max(nominalEvents, this.firstEvents()));
       if (!pooled.isDeep && !this.hasPrior) this.roundsLeft = rounds.slice(1);
@@ -189,14 +195,17 @@ export class PilotPlanner {
   }
 
   /**
-   * Returns the cost, in events, of the number of branches that `FIRST_BRANCHES` asks for, at the mean cost
+   * Returns the cost, in events, of the number of branches that `BRANCHES_AFTER_FIRST_ROUND` asks for, at the mean cost
    * of a branch in the first round.
    */
   private firstEvents(): number {
     const { branches, events, nominalEvents } = this.statistics;
     const count = branches.reduce((sum, inCell) => sum + inCell, 0);
     const each = (events - nominalEvents) / Math.max(1, count) + COPY_COST_IN_EVENTS;
-    return each * Math.max(FIRST_BRANCHES.least, FIRST_BRANCHES.perClass * this.sources.length);
+    return (
+      each *
+      Math.max(BRANCHES_AFTER_FIRST_ROUND.least, BRANCHES_AFTER_FIRST_ROUND.perClass * this.sources.length)
+    );
   }
 
   /** Plans an extra round before the last if the current plan would explore a new deep stratum. */
@@ -204,7 +213,7 @@ export class PilotPlanner {
     if (!pooled.isDeep || this.explorationsLeft === 0 || !exploresNewStratum(pooled, this.plan.frequencies))
       return;
     this.explorationsLeft--;
-    this.roundsLeft = [EXPLORATION.replications, ...this.roundsLeft];
+    this.roundsLeft = [EXTRA_PILOT_ROUNDS.replications, ...this.roundsLeft];
   }
 
   /** Returns whether another `round` costs little beside a run of the default size that follows `plan`. */
@@ -243,7 +252,7 @@ export class PilotPlanner {
       addPilotStatistics(pooled, statistics, weight);
     }
     const similar = withGroupMeans(this.similar, pooled);
-    return this.focus === undefined ? similar : focusedOn(this.focus, similar);
+    return this.focus === undefined ? similar : pilotFocusedOn(this.focus, similar);
   }
 
   /**

@@ -7,7 +7,7 @@ import { isNever, mean } from "../../kernel/distributions.ts";
 import type { Model } from "../../model/model.ts";
 import { Parts } from "../../model/parts.ts";
 import type { Part } from "../../model/services.ts";
-import { singlePointsOfTerms, termsOf, vitalTerms } from "../../model/structure/terms.ts";
+import { requirementsOfRunningInstances, singlePointsOfTerms, termsOf } from "../../model/structure/terms.ts";
 
 /** Hosts, domains and common causes, numbered by `Parts`, without duplicates. */
 type Points = readonly number[];
@@ -67,7 +67,7 @@ export class PlacementExposure {
     const isPhysical = kind === "host" || kind === "domain";
     const nestedIn = kind === "host" ? hosts[index].nestedIn : undefined;
     const terms = isPhysical
-      ? vitalTerms((kind === "host" ? hosts : domains)[index].requirements)
+      ? requirementsOfRunningInstances((kind === "host" ? hosts : domains)[index].requirements)
       : termsOf(this.model, part);
     const own = isPhysical ? [number, ...(this.commonCauses.get(number) ?? [])] : [];
     const outer = nestedIn === undefined ? [] : this.pointsOf({ kind: "instance", index: nestedIn });

@@ -2,7 +2,7 @@
 
 import type { Model } from "../../model/model.ts";
 import { hasObjective } from "../../model/services.ts";
-import { HALVES } from "../../statistics/uncertainty/parameter-samples.ts";
+import { SAMPLE_HALF_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
 import { YEAR } from "../../text/units.ts";
 import { recoveryTotalCount } from "../observers/recovery-totals.ts";
 import {
@@ -17,13 +17,13 @@ import type { PilotStatistics } from "./pilot-statistics.ts";
 import { sourceClasses } from "./source-classes.ts";
 import {
   BRANCH_EVENTS_MIN,
-  COARSE_VARIANCE,
+  DEFAULT_TARGET_VARIANCE,
+  PLAN_SCALE_DOWN_LIMITS,
   REPLICATIONS_MIN,
-  RUN_VARIANCE,
   SCALE_STEP,
-  SHRINKING,
   SMALL_BRANCH_SHARE,
-  SYSTEMATIC_GAIN,
+  SWEEP_TARGET_VARIANCE,
+  SYSTEMATIC_SAMPLING_GAIN,
 } from "./tuning.ts";
 
 /**
@@ -37,7 +37,7 @@ export interface PlanGoal {
    */
   readonly hasFloors?: boolean;
   /**
-   * Whether the plan is for a design of a sweep, which only needs to reach `COARSE_VARIANCE` with the minimum
+   * Whether the plan is for a design of a sweep, which only needs to reach `SWEEP_TARGET_VARIANCE` with the minimum
    * number of replications.
    */
   readonly isCoarse?: boolean;
@@ -107,7 +107,8 @@ export class PlanForecast {
     if (isUnknown && model.unknowns === undefined) return Infinity;
     const downtimes = { ...pilot, totals, squares: pilot.squares.slice(0, length) };
     return (
-      Math.max(0, ...branchingVariances(sourceClasses(model), downtimes, plan, this.isWary)) / SYSTEMATIC_GAIN
+      Math.max(0, ...branchingVariances(sourceClasses(model), downtimes, plan, this.isWary)) /
+      SYSTEMATIC_SAMPLING_GAIN
     );
   }
 
@@ -136,8 +137,11 @@ export class PlanForecast {
 
   /** Returns the replications with which `plan` reaches the default precision for every service. */
   replications(plan: BranchPlan): number {
-    const least = this.model.unknowns === undefined ? REPLICATIONS_MIN : HALVES;
-    return Math.max(least, this.variance(plan) / (this.isCoarse ? COARSE_VARIANCE : RUN_VARIANCE));
+    const least = this.model.unknowns === undefined ? REPLICATIONS_MIN : SAMPLE_HALF_COUNT;
+    return Math.max(
+      least,
+      this.variance(plan) / (this.isCoarse ? SWEEP_TARGET_VARIANCE : DEFAULT_TARGET_VARIANCE),
+    );
   }
 
   /** Returns the cost of a run that follows `plan` to the default precision, in events. */
@@ -152,14 +156,17 @@ export class PlanForecast {
   scaleOf(plan: BranchPlan): number {
     const share = this.isNegligible || this.isCoarse ? SMALL_BRANCH_SHARE : 1;
     const least = Math.max(BRANCH_EVENTS_MIN, share * this.nominalEvents) / this.branchEvents(plan);
-    const most = this.model.unknowns === undefined ? SHRINKING.replications : SHRINKING.withUnknowns;
-    const limit = this.isCoarse ? REPLICATIONS_MIN * COARSE_VARIANCE : most * RUN_VARIANCE;
+    const most =
+      this.model.unknowns === undefined
+        ? PLAN_SCALE_DOWN_LIMITS.replications
+        : PLAN_SCALE_DOWN_LIMITS.withUnknowns;
+    const limit = this.isCoarse ? REPLICATIONS_MIN * SWEEP_TARGET_VARIANCE : most * DEFAULT_TARGET_VARIANCE;
     let cheapest = this.runEvents(plan);
     let scale = 1;
     for (let next = SCALE_STEP; next >= least; next *= SCALE_STEP) {
       const smaller = scalePlan(plan, next);
       const cost = this.runEvents(smaller);
-      if (this.variance(smaller) > limit || cost > SHRINKING.cost * cheapest) break;
+      if (this.variance(smaller) > limit || cost > PLAN_SCALE_DOWN_LIMITS.cost * cheapest) break;
       cheapest = Math.min(cheapest, cost);
       scale = next;
     }

@@ -13,12 +13,12 @@ import { DIMENSIONS, weylElement } from "./low-discrepancy-sequence.ts";
 import { sectorsOf, sectorsOfSources } from "./sectors.ts";
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
 import {
-  BASELINES_MIN,
-  EARLY_SHARE,
+  BASELINE_REPLICATIONS_MIN,
   NEGLIGIBLE_EFFECT,
-  NOISE_RATIO,
-  RARE_PER_REPLICATION,
-  SEQUENCE_START,
+  PROBE_INJECTION_TIME_SHARE,
+  PROBE_SEQUENCE_START,
+  RARE_FAILURES_PER_REPLICATION,
+  SIGNAL_TO_NOISE_MIN,
 } from "./tuning.ts";
 import type { DrawTally, RaisedChance } from "./unforced-draws.ts";
 
@@ -54,7 +54,8 @@ export interface ProbedClass {
 /** Returns the timed classes that the shortest run may not see on its nominal paths. */
 export function rareClasses(model: Model): SourceClass[] {
   return sourceClasses(model).filter(
-    ({ odds, sectorRate }) => odds === undefined && sectorRate * model.horizon < RARE_PER_REPLICATION,
+    ({ odds, sectorRate }) =>
+      odds === undefined && sectorRate * model.horizon < RARE_FAILURES_PER_REPLICATION,
   );
 }
 
@@ -65,13 +66,17 @@ export function probedFailure(
   index: number,
 ): NonNullable<Probe["failure"]> {
   return {
-    source: pickMemberByRate(sourceClass, weylElement(SEQUENCE_START, index, DIMENSIONS.member)),
-    time: warmUp + EARLY_SHARE * (horizon - warmUp) * weylElement(SEQUENCE_START, index, DIMENSIONS.repair),
+    source: pickMemberByRate(sourceClass, weylElement(PROBE_SEQUENCE_START, index, DIMENSIONS.member)),
+    time:
+      warmUp +
+      PROBE_INJECTION_TIME_SHARE *
+        (horizon - warmUp) *
+        weylElement(PROBE_SEQUENCE_START, index, DIMENSIONS.repair),
   };
 }
 
 /** Returns the position of the degraded time of `service` in the totals of a replication. */
-export function degradedStatistic({ services }: Model, service: number): number {
+export function degradedTimeIndex({ services }: Model, service: number): number {
   return (STATISTICS_PER_SERVICE - 1) * services.length + service;
 }
 
@@ -93,7 +98,7 @@ export function probedEffects(
     probed.flatMap((each) => {
       const { name } = each.sourceClass;
       const choices = [withoutFailuresOf([name, ...suspects]), withoutFailuresOf([name])];
-      const pairs = choices.find(({ length }) => length >= BASELINES_MIN) ?? all;
+      const pairs = choices.find(({ length }) => length >= BASELINE_REPLICATIONS_MIN) ?? all;
       return effectsOfClass(model, each, baselines, pairs, downtimes);
     });
   return judge(judge([]).map(({ className }) => className));
@@ -118,7 +123,7 @@ function effectsOfClass(
     pairs.map((i) => outcomes[i].totals[statistic] - baselines[i].totals[statistic]);
   return services.flatMap(({ name }, service) =>
     (["downtime", "degraded"] as const).flatMap((measure) => {
-      const statistic = measure === "downtime" ? service : degradedStatistic(model, service);
+      const statistic = measure === "downtime" ? service : degradedTimeIndex(model, service);
       const usual = momentsOf(pairs.map((i) => baselines[i].totals[statistic]));
       const added = addedTo(statistic);
       const { mean } = momentsOf(added);
@@ -126,7 +131,7 @@ function effectsOfClass(
       const meanSquare = momentsOf(squares).mean;
       const isLarge =
         failures * Math.abs(mean) > NEGLIGIBLE_EFFECT * Math.max(usual.mean, downtimes[service]);
-      if (!(isLarge && meanSquare > NOISE_RATIO * variance(usual))) return [];
+      if (!(isLarge && meanSquare > SIGNAL_TO_NOISE_MIN * variance(usual))) return [];
       const { source } = probedFailure(model, sourceClass, pairs[squares.indexOf(Math.max(...squares))]);
       const sectors = sectorsOf(model).ofPart[firstService + service];
       return {
@@ -136,15 +141,15 @@ function effectsOfClass(
         isInSector: sectors.some((sector) => reached[source].includes(sector)),
         failures,
         harmfulShare: (mean * mean) / meanSquare,
-        seconds: boundOnMean(added),
-        outages: measure === "downtime" ? boundOnMean(addedTo(services.length + service)) : 0,
+        seconds: meanWithErrorMargin(added),
+        outages: measure === "downtime" ? meanWithErrorMargin(addedTo(services.length + service)) : 0,
       };
     }),
   );
 }
 
 /** Returns the mean of `values`, moved away from 0 by two standard errors. */
-export function boundOnMean(values: readonly number[]): number {
+export function meanWithErrorMargin(values: readonly number[]): number {
   const moments = momentsOf(values);
   return moments.mean + 2 * Math.sign(moments.mean) * Math.sqrt(variance(moments) / values.length);
 }
@@ -154,7 +159,7 @@ export function boundOnMean(values: readonly number[]): number {
  * effects explain most of that. Each degradation can last for the rest of the horizon, which is half of the
  * observed time on average. The bound is the whole of it, to allow for the error of the few probes.
  */
-export function leftoverEffects(
+export function residualDegradationEffects(
   model: Model,
   outcomes: readonly ProbeOutcome[],
   known: readonly LastingEffect[],
@@ -168,8 +173,11 @@ export function leftoverEffects(
       .filter((effect) => effect.service === name && effect.measure === "degraded")
       .reduce((sum, effect) => sum + effect.failures * effect.seconds, 0);
     const negligible =
-      NEGLIGIBLE_EFFECT * Math.max(meanOf(service), meanOf(degradedStatistic(model, service)));
-    if (failures >= RARE_PER_REPLICATION || (failures * seconds) / 2 <= Math.max(explained, negligible))
+      NEGLIGIBLE_EFFECT * Math.max(meanOf(service), meanOf(degradedTimeIndex(model, service)));
+    if (
+      failures >= RARE_FAILURES_PER_REPLICATION ||
+      (failures * seconds) / 2 <= Math.max(explained, negligible)
+    )
       return [];
     return {
       service: name,

@@ -11,7 +11,7 @@ import { YEAR } from "../../text/units.ts";
  * component over a year (or the horizon, if longer), per rollout, or per scheduled demand. Other causes have
  * 0.
  */
-export function regularChances(model: Model): number[] {
+export function nonPoissonFailureChances(model: Model): number[] {
   const { causes, processes, commonCauses, badChanges, operatorErrors, horizon } = model;
   const chances = causes.map(() => 0);
   const raise = (cause: number, chance: number): void => {

@@ -10,7 +10,7 @@ import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import { sectorsOf } from "./sectors.ts";
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
-import { SCRIPT_LEAD } from "./tuning.ts";
+import { SCRIPTED_EVENT_LEAD_TIME } from "./tuning.ts";
 import { unforcedClasses } from "./unforced-classes.ts";
 
 /** A callback for the start (1) or the end (-1) of a scheduled outage that concerns `sectors`. */
@@ -104,5 +104,5 @@ function leadTime(classes: readonly SourceClass[]): number {
   const timed = classes.filter(({ odds }) => odds === undefined);
   const share = timed.reduce((sum, { rate, lasts }) => sum + rate * lasts, 0);
   const lasts = timed.reduce((sum, { rate, lasts }) => sum + rate * lasts * lasts, 0) / share;
-  return Math.min(SCRIPT_LEAD.repairs * lasts || 0, SCRIPT_LEAD.most);
+  return Math.min(SCRIPTED_EVENT_LEAD_TIME.repairs * lasts || 0, SCRIPTED_EVENT_LEAD_TIME.most);
 }

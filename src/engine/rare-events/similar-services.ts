@@ -9,7 +9,7 @@ import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import { branchStreamsOf } from "./branch-streams.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
 import { sectorsOf } from "./sectors.ts";
-import { sourceClasses, withoutNumbers } from "./source-classes.ts";
+import { maskNumbersInName, sourceClasses } from "./source-classes.ts";
 
 /**
  * Returns the groups of services whose names differ only in numbers, and whose sectors are different but have
@@ -26,7 +26,7 @@ export function similarServices(model: Model): number[][] {
     if (!isShared && odds === undefined) rates[clock] += `${sourceClass} ${rate.toPrecision(2)}, `;
   }
   const kindOf = (service: number): string =>
-    rates[homeOf(service)] + withoutNumbers(model.services[service].name);
+    rates[homeOf(service)] + maskNumbersInName(model.services[service].name);
   return grouped([...model.services.keys()], kindOf)
     .map(([, group]) => group)
     .filter((group) => group.length > 1 && new Set(group.map(homeOf)).size === group.length);
@@ -58,7 +58,7 @@ export function withGroupMeans(
  * Returns a copy of `pilot` in which every service outside `focus` has the statistics of the first service in
  * `focus`, so that only the services in `focus` shape the plan.
  */
-export function focusedOn(focus: readonly number[], pilot: PilotStatistics): PilotStatistics {
+export function pilotFocusedOn(focus: readonly number[], pilot: PilotStatistics): PilotStatistics {
   const { services, totals, squares } = pilot;
   const standIn = (statistic: number): number => {
     const service = statistic % services;

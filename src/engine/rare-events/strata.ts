@@ -20,7 +20,7 @@ export const FIRST_FAILURE_STRATUM = 2;
 const MAX_FAILURES = 4;
 /** All states with at least this many missing copies of a service's data count as having this many. */
 const MAX_MISSING = 3;
-/** For each value of `copyLevel`, the number of copies of the data that are missing. */
+/** For each value of `missingCopiesRank`, the number of copies of the data that are missing. */
 const MISSING_AT_LEVEL: readonly number[] = [0, 1, 1, 2, 2, 2, 3, 3, 3, 3];
 /**
  * The number of strata that each class of first failure gets in a model with deep strata (see
@@ -68,7 +68,7 @@ export function translateStratum(
   const isSeveral = stratum >= FIRST_FAILURE_STRATUM + from.classes;
   if (isSeveral && !from.isDeep !== !to.isDeep) return undefined;
   if (isSeveral && !from.isDeep) return stratum - from.classes + to.classes;
-  const first = classIndices[firstClassOf(stratum, from)];
+  const first = classIndices[firstFailureClassOf(stratum, from)];
   return first < 0 ? undefined : FIRST_FAILURE_STRATUM + layerOf(stratum, from) * to.classes + first;
 }
 
@@ -79,7 +79,7 @@ export function stratumAfter(failures: number, first: number, { classes, isDeep 
 }
 
 /** Returns the class of the first failure in a stratum that has one failure in progress, or is deep. */
-export function firstClassOf(stratum: number, { classes }: Strata): number {
+export function firstFailureClassOf(stratum: number, { classes }: Strata): number {
   return (stratum - FIRST_FAILURE_STRATUM) % classes;
 }
 
@@ -88,12 +88,12 @@ export function firstClassOf(stratum: number, { classes }: Strata): number {
  * are current. `missing` counts the copies that are down, cut off or empty, and `empty` those that have lost
  * their data.
  */
-export function copyLevel(missing: number, empty: number): number {
+export function missingCopiesRank(missing: number, empty: number): number {
   const counted = Math.min(missing, MAX_MISSING);
   return (counted * (counted + 1)) / 2 + Math.min(empty, counted);
 }
 
-/** Returns the deep stratum for a `copyLevel` above 0, after a first failure of the class `first`. */
+/** Returns the deep stratum for a `missingCopiesRank` above 0, after a first failure of the class `first`. */
 export function stratumAtLevel(level: number, first: number, { classes }: Strata): number {
   return FIRST_FAILURE_STRATUM + (MAX_FAILURES + level - 1) * classes + first;
 }

@@ -3,7 +3,7 @@
  * samples, and therefore needs a new `ENGINE_VERSION`.
  */
 
-import { HALVES } from "../../statistics/uncertainty/parameter-samples.ts";
+import { SAMPLE_HALF_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
 import { DAY } from "../../text/units.ts";
 
 // allocation.ts
@@ -74,7 +74,7 @@ export const PRIOR_SHARE_MAX = 0.1;
  * The maximum factor by which a forcing rate that several models share may differ, in a deep stratum, from
  * the rate that a model's own pilot chose.
  */
-export const SHARED_RATIO_MAX = 3;
+export const SHARED_RATE_RATIO_MAX = 3;
 /**
  * The share of the importance-sampling effort that is reserved for injecting failures while nothing else has
  * failed. The rest may go to failures injected during an ongoing one. The reserve guards against a misleading
@@ -93,7 +93,7 @@ export const SECONDARY_VARIANCE_RATIO = 3;
  * with a 2-hour recovery score 0.2. In each system state, the scores are added up, smallest first. Kinds that
  * take the sum above this limit are not injected, and occur only naturally.
  */
-export const MAX_OVERLAP = 0.7;
+export const FAILURE_OVERLAP_MAX = 0.7;
 
 // branching-simulation.ts
 /**
@@ -115,7 +115,7 @@ export const BRANCHES_PER_HALVING = 8;
 
 // crew-waits.ts
 /** Failures with fewer occurrences per replication than this may be missing from the shortest run. */
-export const RARE_PER_REPLICATION = 1 / 3;
+export const RARE_FAILURES_PER_REPLICATION = 1 / 3;
 /**
  * A mean wait for a repair crew is negligible if it is less than this share of the crew's shortest mean
  * repair time.
@@ -156,13 +156,13 @@ export const BRANCHES_MIN = 0.5;
 /** An effect is negligible below this share of the service's downtime or degraded time. */
 export const NEGLIGIBLE_EFFECT = 0.02;
 /** The number of harmful natural failures that a run must expect before its interval covers their effect. */
-export const FAILURES_PER_RUN = 10;
+export const HARMFUL_FAILURES_PER_RUN_MIN = 10;
 /**
  * The maximum expected failures per replication and sector of a class whose branches are followed to the
  * horizon. Following a class can overestimate its harm by a fraction of half that number. The higher limit,
  * `adopted`, applies to a class taken over from a similar model, to preserve common random numbers.
  */
-export const FOLLOWED_MAX = { own: 0.02, adopted: 0.05 };
+export const FOLLOWED_CLASS_FAILURES_MAX = { own: 0.02, adopted: 0.05 };
 
 // look-ahead.ts
 /**
@@ -176,7 +176,7 @@ export const CHECKS_PER_HALVING = 100;
  * The maximum number of services whose missing copies are tracked. It is limited because each one is examined
  * after every event during a failure.
  */
-export const ROLES_MAX = 16;
+export const COPY_TRACKED_SERVICES_MAX = 16;
 
 // outage-prescan.ts
 /**
@@ -191,14 +191,14 @@ export const OUTAGE_PRESCAN = { rounds: 4, events: 100_000, branches: 12, branch
  * The replications in each round of the pilot. Each round reaches one more simultaneous failure. A model is
  * large if its nominal path costs more than `LARGE_MODEL_EVENTS` events of a small model.
  */
-export const ROUNDS = { usual: [1, 2, 4], large: [1, 1, 2], deep: [2, 4, 12] } as const;
+export const PILOT_ROUND_REPLICATIONS = { usual: [1, 2, 4], large: [1, 1, 2], deep: [2, 4, 12] } as const;
 /** A model counts as large if its nominal path costs more than this many events of a small model. */
 export const LARGE_MODEL_EVENTS = 100_000;
 /**
  * The number of branches per replication after the pilot's first round: `perClass` for each class, and at
  * least `least`. More are run if they would cost less than the nominal path.
  */
-export const FIRST_BRANCHES = { least: 100, perClass: 15 };
+export const BRANCHES_AFTER_FIRST_ROUND = { least: 100, perClass: 15 };
 /**
  * Configures the extra pilot rounds of a model that needs a long run. Each has `growth` times the branches of
  * the one before, and there are at most `rounds` of them. The whole pilot may cost at most `share` of a run
@@ -214,13 +214,13 @@ export const PILOT_STOPPING_LIMITS = { variance: 0.05, doubt: 0.3 };
  * Configures the extra rounds of a model with deep strata. Each round reaches one more simultaneous failure,
  * so they continue, up to `rounds`, until the budget reaches no new stratum.
  */
-export const EXPLORATION = { replications: 2, rounds: 4 };
+export const EXTRA_PILOT_ROUNDS = { replications: 2, rounds: 4 };
 /**
  * The full budget for the branches of a replication: `least` events of a small model, or `perNominalEvent`
  * times the cost of the nominal path if that is more. Branches within a replication are evenly spaced, so
  * many in one give less variance than the same number spread over several.
  */
-export const BRANCH_EVENTS = { least: 50_000, perNominalEvent: 2 };
+export const BRANCH_EVENT_BUDGET = { least: 50_000, perNominalEvent: 2 };
 /**
  * The shares of the budget that guard against harmful failures that the pilot has missed (see `Safeguards`).
  * These apply to the pilot's first rounds, and the next two constants to its further rounds and to the final
@@ -258,23 +258,23 @@ export const RARE_OUTAGE_LIMIT = 0.3;
 /** The usual least number of replications in a run with a precision goal. */
 export const REPLICATIONS_MIN = 30;
 /** The relative variance (variance / mean^2) of a run's mean downtime at the default precision of ±5 %. */
-export const RUN_VARIANCE = 0.0006;
+export const DEFAULT_TARGET_VARIANCE = 0.0006;
 /** The relative variance for which the plan of a sweep's design is sized. It corresponds to ±10 %. */
-export const COARSE_VARIANCE = 4 * RUN_VARIANCE;
+export const SWEEP_TARGET_VARIANCE = 4 * DEFAULT_TARGET_VARIANCE;
 /** The largest share of the full budget for branches that a design of a sweep gets. */
 export const COARSE_BUDGET_SHARE = 0.4;
 /**
  * The factor by which systematic sampling is assumed to beat the independent sampling that the prediction
  * describes. Measured factors on the bundled scenarios range from 2 to 13.
  */
-export const SYSTEMATIC_GAIN = 3;
+export const SYSTEMATIC_SAMPLING_GAIN = 3;
 /**
  * Limits how far a plan is scaled down, which lets a run with a looser goal overshoot less. Reaching the
  * default precision may cost at most `cost` times as much as with the best size, and take at most
  * `replications`. With uncertain parameters, the limit is `withUnknowns`, which leaves a margin so that the
- * first pass of `HALVES` replications suffices.
+ * first pass of `SAMPLE_HALF_COUNT` replications suffices.
  */
-export const SHRINKING = { cost: 1.2, replications: 300, withUnknowns: 0.6 * HALVES };
+export const PLAN_SCALE_DOWN_LIMITS = { cost: 1.2, replications: 300, withUnknowns: 0.6 * SAMPLE_HALF_COUNT };
 /** The fewest events that the branches of a replication get, so that rare causes still appear. */
 export const BRANCH_EVENTS_MIN = 2000;
 /**
@@ -290,16 +290,16 @@ export const SCALE_STEP = 0.8;
  * A probe injects its failure within this initial fraction of the observed time, which leaves time for the
  * effect to show.
  */
-export const EARLY_SHARE = 0.1;
+export const PROBE_INJECTION_TIME_SHARE = 0.1;
 /** The first value of the quasi-random sequences that choose which component a probe fails, and when. */
-export const SEQUENCE_START = 0.25;
+export const PROBE_SEQUENCE_START = 0.25;
 /**
  * A probe's effect counts as real if its mean square exceeds the variance between the baseline replications
  * by this factor.
  */
-export const NOISE_RATIO = 100;
+export const SIGNAL_TO_NOISE_MIN = 100;
 /** The minimum number of baselines from which the variance between baselines is estimated. */
-export const BASELINES_MIN = 3;
+export const BASELINE_REPLICATIONS_MIN = 3;
 
 // regular-causes.ts
 
@@ -307,7 +307,7 @@ export const BASELINES_MIN = 3;
  * The failure probability p above which the error of a Poisson count matters. Such a count misstates the
  * chance of one failure by a fraction of p / 2.
  */
-export const REGULAR_CHANCE = 0.04;
+export const POISSON_CHANCE_MAX = 0.04;
 
 // scheduled-outages.ts
 
@@ -315,7 +315,7 @@ export const REGULAR_CHANCE = 0.04;
  * The time before a scripted event that already counts as a scheduled outage: `repairs` times the repair
  * time, but at most `most` seconds.
  */
-export const SCRIPT_LEAD = { repairs: 3, most: 7 * DAY };
+export const SCRIPTED_EVENT_LEAD_TIME = { repairs: 3, most: 7 * DAY };
 
 // source-classes.ts
 /** Members that fail this many times less often than another get their own class, so that they are probed. */
@@ -358,14 +358,19 @@ export const EXPECTED_STUCK_STARTS_MAX = 0.3;
  * A probe raises the probability of a failure on demand until this many such failures are expected in the
  * probe.
  */
-export const HITS_PER_PROBE = 3;
+export const EXPECTED_FAILURES_PER_PROBE = 3;
 
 // unlucky-placements.ts
 /**
  * The limits on the number of screened placements, and on the hosts and instances in all of them. Among few
  * hosts no placement is very rare, so `perPairOfHosts` is a further limit, which never goes below `least`.
  */
-export const SCREENING = { placements: 2000, components: 500_000, perPairOfHosts: 5, least: 100 };
+export const PLACEMENT_SCREENING_LIMITS = {
+  placements: 2000,
+  components: 500_000,
+  perPairOfHosts: 5,
+  least: 100,
+};
 /** A pilot run finds placements that have at least this probability without help. */
 export const COMMON_PLACEMENT_PROBABILITY = 1 / 6;
 /** The rarest placements are ignored if together they account for less than this share of the downtime. */
@@ -385,9 +390,9 @@ export const UNSEEN_OUTAGE_PRIOR = 0.1;
  * The assumed number of components in a failure class whose loss matters to a service, such as the members of
  * a small quorum.
  */
-export const CRITICAL_MEMBERS = 2.5;
+export const ASSUMED_CRITICAL_COMPONENTS = 2.5;
 /**
  * A pair of system state and failure class is assumed to hide no long outage once its branches should have
  * failed the critical components more than this many times.
  */
-export const MISSES_TO_EXCLUDE = 4;
+export const HARMLESS_FAILURES_TO_RULE_OUT = 4;

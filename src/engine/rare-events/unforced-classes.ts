@@ -4,7 +4,7 @@ import { chanceWithin } from "../../kernel/hazard.ts";
 import type { FailureProcess } from "../../model/failures.ts";
 import type { Model } from "../../model/model.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { kindsOfHosts, sourceClasses, withoutNumbers } from "./source-classes.ts";
+import { kindsOfHosts, maskNumbersInName, sourceClasses } from "./source-classes.ts";
 import { RARE_MEMBER_RATIO } from "./tuning.ts";
 
 /** Similar failure modes or common causes that occur only at their natural rate. */
@@ -55,7 +55,7 @@ function classify(model: Model): UnforcedClass[] {
     const failures = expectedFailures(model, process);
     const repairs = process.resetBy === undefined ? mean(repair) : 0;
     const lasts = Math.min(horizon, repairs + tested / 2 + (noticed ? mean(noticed) : 0));
-    const kind = owner === "host" ? `${kinds[subject]} ${cause}` : withoutNumbers(name);
+    const kind = owner === "host" ? `${kinds[subject]} ${cause}` : maskNumbersInName(name);
     return failures > 0 ? { source, kind, name: causes[cause], failures, lasts } : [];
   });
   return grouped(sources, ({ kind }) => kind).flatMap(([, alike]) => {

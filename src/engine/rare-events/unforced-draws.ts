@@ -5,8 +5,8 @@
 import { NONE } from "../../kernel/none.ts";
 import { sourceNames } from "../../model/source-numbers.ts";
 import type { Context } from "../mechanisms/context.ts";
-import type { ChanceSubject } from "../state/chances.ts";
-import { withoutNumbers } from "./source-classes.ts";
+import type { FailureOnDemandSource } from "../state/chances.ts";
+import { maskNumbersInName } from "./source-classes.ts";
 
 /** The expected numbers of one kind of failure on demand in a replication. */
 export interface DrawTally {
@@ -51,13 +51,13 @@ export class UnforcedDraws {
     this.raised = probe?.raised;
   }
 
-  private draw(chance: number, subject: ChanceSubject, words: string): number {
+  private draw(chance: number, subject: FailureOnDemandSource, words: string): number {
     this.hasAny = true;
     if (this.tallies === undefined) return chance;
     const { model, path } = this.context;
     this.names ??= sourceNames(model);
     const name = typeof subject === "number" ? this.names[subject] : `${words} ${subject}`.trim();
-    const kind = `${withoutNumbers(name)} ${chance}`;
+    const kind = `${maskNumbersInName(name)} ${chance}`;
     const tally = this.tallies.get(kind) ?? { name, nominal: 0, branched: 0, weighted: 0, added: 0 };
     this.tallies.set(kind, tally);
     const used = kind === this.raised?.kind ? Math.min(1, chance * this.raised.factor) : chance;

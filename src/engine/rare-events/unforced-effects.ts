@@ -4,13 +4,13 @@
  */
 import type { Model } from "../../model/model.ts";
 import { Parts } from "../../model/parts.ts";
-import { partsUnder } from "../../model/structure/terms.ts";
+import { transitiveDependencies } from "../../model/structure/terms.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import type { LastingEffect } from "./lasting-effects.ts";
-import { boundOnMean, degradedStatistic, type ProbeOutcome } from "./probes.ts";
+import { degradedTimeIndex, meanWithErrorMargin, type ProbeOutcome } from "./probes.ts";
 import { sectorsOf, sectorsOfSources } from "./sectors.ts";
 import { sourceClasses } from "./source-classes.ts";
-import { HITS_PER_PROBE, NEGLIGIBLE_EFFECT, RARE_PER_REPLICATION } from "./tuning.ts";
+import { EXPECTED_FAILURES_PER_PROBE, NEGLIGIBLE_EFFECT, RARE_FAILURES_PER_REPLICATION } from "./tuning.ts";
 import { type UnforcedClass, unforcedClasses } from "./unforced-classes.ts";
 import type { DrawTally, RaisedChance } from "./unforced-draws.ts";
 
@@ -27,7 +27,7 @@ export interface RareDraw {
 }
 
 /** Returns the mean of one figure of the draws of `kind` per probe. */
-export function meanTally(
+export function meanDrawFigure(
   outcomes: readonly ProbeOutcome[],
   kind: string,
   figure: Exclude<keyof DrawTally, "name">,
@@ -39,17 +39,17 @@ export function meanTally(
  * Returns the kinds of unforced failure on demand in `baselines` that a short run may not see. `share` is the
  * fraction of a regular replication's branches that each baseline ran.
  */
-export function rareDraws(baselines: readonly ProbeOutcome[], share: number): RareDraw[] {
+export function rareFailuresOnDemand(baselines: readonly ProbeOutcome[], share: number): RareDraw[] {
   const kinds = new Map(baselines.flatMap(({ draws = [] }) => [...draws]));
   return [...kinds].flatMap(([kind, { name }]) => {
     const [nominal, branched, failures] = (["nominal", "branched", "weighted"] as const).map((figure) =>
-      meanTally(baselines, kind, figure),
+      meanDrawFigure(baselines, kind, figure),
     );
     const simulated = nominal + branched / share;
-    if (simulated >= RARE_PER_REPLICATION || failures === 0) return [];
+    if (simulated >= RARE_FAILURES_PER_REPLICATION || failures === 0) return [];
     return {
       source: { unforced: name, failures, oversampling: simulated / failures },
-      raised: { kind, factor: HITS_PER_PROBE / (nominal + branched) },
+      raised: { kind, factor: EXPECTED_FAILURES_PER_PROBE / (nominal + branched) },
     };
   });
 }
@@ -71,7 +71,7 @@ export function directEffects(
     );
   return model.services.flatMap(({ name }, service) =>
     (["downtime", "degraded"] as const).flatMap((measure) => {
-      const statistic = measure === "downtime" ? service : degradedStatistic(model, service);
+      const statistic = measure === "downtime" ? service : degradedTimeIndex(model, service);
       const added = addedTo(statistic);
       const { mean } = momentsOf(added);
       const usual =
@@ -83,8 +83,8 @@ export function directEffects(
         isInSector: false,
         failures: source.failures,
         harmfulShare: (mean * mean) / momentsOf(added.map((seconds) => seconds * seconds)).mean,
-        seconds: boundOnMean(added),
-        outages: measure === "downtime" ? boundOnMean(addedTo(model.services.length + service)) : 0,
+        seconds: meanWithErrorMargin(added),
+        outages: measure === "downtime" ? meanWithErrorMargin(addedTo(model.services.length + service)) : 0,
         unforced: source.unforced,
         ...(source.oversampling !== undefined && { oversampling: source.oversampling }),
       };
@@ -117,16 +117,16 @@ export function overlapEffects(
   );
   const reaches = (index: number): boolean =>
     owners.length > 0
-      ? partsUnder(model, { kind: "service", index }).some(
+      ? transitiveDependencies(model, { kind: "service", index }).some(
           (part) => part.kind === "service" && part.index !== index && owners.includes(part.index),
         )
       : sectorsOf(model).ofPart[firstService + index].some((sector) => sectors.has(sector));
   return services.flatMap(({ name: service }, index) => {
     const alone = direct.find((effect) => effect.service === service && effect.measure === "downtime");
-    const isUnseen = failures < RARE_PER_REPLICATION && alone === undefined;
+    const isUnseen = failures < RARE_FAILURES_PER_REPLICATION && alone === undefined;
     const atWorst = isUnseen ? failures * lasts : (overlapsWith(others) * lasts) / 2;
     const matters = atWorst > NEGLIGIBLE_EFFECT * (means[index] + failures * (alone?.seconds ?? 0));
-    if (!(matters && overlaps > 0 && overlaps < RARE_PER_REPLICATION && reaches(index))) return [];
+    if (!(matters && overlaps > 0 && overlaps < RARE_FAILURES_PER_REPLICATION && reaches(index))) return [];
     return unprobedEffect(service, "overlaps", name, overlaps, 0);
   });
 }
@@ -138,7 +138,7 @@ export function overlapEffects(
 export function rarelySampledLogEffects({ traces, services, horizon }: Model): LastingEffect[] {
   return traces.flatMap(({ name, block, length, durations }) => {
     const longest = durations.reduce((most, seconds) => Math.max(most, seconds), 0);
-    if (block === Infinity || horizon / length >= RARE_PER_REPLICATION) return [];
+    if (block === Infinity || horizon / length >= RARE_FAILURES_PER_REPLICATION) return [];
     return services.map((service) =>
       unprobedEffect(service.name, "downtime", name, horizon / length, longest),
     );

@@ -10,7 +10,7 @@ import {
   COMMON_PLACEMENT_PROBABILITY,
   MAX_SERVICES,
   NEGLIGIBLE_SHARE,
-  SCREENING,
+  PLACEMENT_SCREENING_LIMITS,
   UNLUCKY_PLACEMENT_EXAMPLES,
 } from "./tuning.ts";
 
@@ -35,13 +35,15 @@ export function unluckyPlacements(model: Model): UnluckyPlacements[] {
   const simulation = new Simulation(model);
   if (!simulation.isPlacementDrawn) return [];
   const exposure = new PlacementExposure(model);
-  const affordable = Math.ceil(SCREENING.components / (model.hosts.length + model.instances.length));
+  const affordable = Math.ceil(
+    PLACEMENT_SCREENING_LIMITS.components / (model.hosts.length + model.instances.length),
+  );
   const enough = Math.max(
-    SCREENING.least,
-    SCREENING.perPairOfHosts * model.hosts.length * model.hosts.length,
+    PLACEMENT_SCREENING_LIMITS.least,
+    PLACEMENT_SCREENING_LIMITS.perPairOfHosts * model.hosts.length * model.hosts.length,
   );
   const exposures = Array.from(
-    { length: Math.min(SCREENING.placements, affordable, enough) },
+    { length: Math.min(PLACEMENT_SCREENING_LIMITS.placements, affordable, enough) },
     (_, replication) => exposure.of(simulation.place(SCREENING_SEED, replication)),
   );
   return model.services

@@ -6,22 +6,24 @@
 import { exp } from "../../statistics/numerics/elementary.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
 import type { SourceClass } from "./source-classes.ts";
-import { FIRST_FAILURE_STRATUM, firstClassOf, IN_MAINTENANCE, UNDISTURBED } from "./strata.ts";
-import { CRITICAL_MEMBERS, MISSES_TO_EXCLUDE, UNSEEN_OUTAGE_PRIOR } from "./tuning.ts";
+import { FIRST_FAILURE_STRATUM, firstFailureClassOf, IN_MAINTENANCE, UNDISTURBED } from "./strata.ts";
+import { ASSUMED_CRITICAL_COMPONENTS, HARMLESS_FAILURES_TO_RULE_OUT, UNSEEN_OUTAGE_PRIOR } from "./tuning.ts";
 
 /**
  * Returns, for each cell, the mean square of the downtime per failure that the pilot may have missed, in
  * square seconds. `episodeSeconds` is the mean length of a branch in each cell, or 0 if unknown. The result
  * is 0 with deep strata, which have their own exploration.
  */
-export function unseenSquares(
+export function missedDowntimeMeanSquares(
   sources: readonly SourceClass[],
   pilot: PilotStatistics,
   episodeSeconds: Float64Array,
 ): Float64Array {
   const { classes, isDeep } = pilot;
   const criticalShare = ({ members, rate, sectorRate, odds }: SourceClass): number =>
-    odds === undefined ? Math.min(1, (CRITICAL_MEMBERS * rate) / (members.length * sectorRate)) : 1;
+    odds === undefined
+      ? Math.min(1, (ASSUMED_CRITICAL_COMPONENTS * rate) / (members.length * sectorRate))
+      : 1;
   const lengthOf = ({ lasts, odds }: SourceClass): number => (odds === undefined ? lasts : Infinity);
   return pilot.branches.map((branches, cell) => {
     if (isDeep) return 0;
@@ -30,11 +32,11 @@ export function unseenSquares(
     const isSecond = stratum >= FIRST_FAILURE_STRATUM && stratum < FIRST_FAILURE_STRATUM + classes;
     // The class of the earlier failure is known only in strata with one failure in progress. In other strata,
     // earlier failures are assumed to be of the class `last`.
-    const first = isSecond ? sources[firstClassOf(stratum, pilot)] : last;
+    const first = isSecond ? sources[firstFailureClassOf(stratum, pilot)] : last;
     const earlier = stratum === UNDISTURBED ? 0 : isSecond || stratum === IN_MAINTENANCE ? 1 : 2;
     let chance = criticalShare(last) / 2;
     for (let failure = 0; failure < earlier; failure++) chance *= criticalShare(first);
-    if (branches * chance > MISSES_TO_EXCLUDE) return 0;
+    if (branches * chance > HARMLESS_FAILURES_TO_RULE_OUT) return 0;
     const seconds = Math.min(episodeSeconds[cell] || Infinity, lengthOf(first), lengthOf(last));
     if (seconds === Infinity) return 0;
     return (

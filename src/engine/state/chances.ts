@@ -4,17 +4,17 @@
  */
 
 /** A source as `SourceNumbers` numbers it, or the name of a component that has no such number. */
-export type ChanceSubject = number | string;
+export type FailureOnDemandSource = number | string;
 
 export class OnDemandChances {
   /** Returns the chance to use for one draw. `kind` describes the failure if `subject` is a name. */
-  adjust: ((chance: number, subject: ChanceSubject, kind: string) => number) | undefined;
+  adjust: ((chance: number, subject: FailureOnDemandSource, kind: string) => number) | undefined;
 
   /**
    * Returns the probability to use for one draw of a failure whose natural probability is `chance`. The two
    * differ only if `adjust` changes it.
    */
-  of(chance: number, subject: ChanceSubject, kind = ""): number {
+  of(chance: number, subject: FailureOnDemandSource, kind = ""): number {
     return this.adjust !== undefined && chance > 0 && chance < 1
       ? this.adjust(chance, subject, kind)
       : chance;

@@ -18,14 +18,14 @@ export type TimelineColumns = ColumnsOf<typeof TIMELINE>;
  * its volume is down, it is paused for migration, or it has failed itself.
  */
 export const REASONS_UNAVAILABLE = ["network", "storage", "volume", "pause", "fault"] as const;
-export type UnavailableBy = (typeof REASONS_UNAVAILABLE)[number];
+export type UnavailableReason = (typeof REASONS_UNAVAILABLE)[number];
 
 /**
  * The reasons why an instance can be lost: its host went down, it was stopped, no host had capacity for it,
  * or its guest hung for too long, got stuck while starting, or crashed.
  */
 export const REASONS_LOST = ["with its host", "stopped", "no room", "hung", "stuck", "crashed"] as const;
-export type LostBy = (typeof REASONS_LOST)[number];
+export type LossReason = (typeof REASONS_LOST)[number];
 
 /**
  * The values of the timeline's "detail" column for a quorum group that stops or resumes serving without a

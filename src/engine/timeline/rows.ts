@@ -10,7 +10,7 @@ import { ColumnLog } from "../../tables/column-log.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 import { TIMELINE } from "../../tables/tables.ts";
 import type { Context } from "../mechanisms/context.ts";
-import { handles, Listener } from "../mechanisms/dispatcher.ts";
+import { hasHandlerFor, Listener } from "../mechanisms/dispatcher.ts";
 import type { EventName } from "../mechanisms/events.ts";
 import type { ClusterState } from "../state/state.ts";
 import { detailNames } from "./names.ts";
@@ -96,7 +96,8 @@ export abstract class TimelineRows extends Listener {
     for (const event of TIMELINE_EVENTS) {
       const on = EVENT_TABLE[event]?.on;
       if (on === undefined) continue;
-      if (!(on in this) || handles(this, on as EventName)) throw new Error(`${on} is not an unused event`);
+      if (!(on in this) || hasHandlerFor(this, on as EventName))
+        throw new Error(`${on} is not an unused event`);
       Object.assign(this, { [on]: (subject: number, at?: number) => this.noted(event, subject, at) });
     }
   }

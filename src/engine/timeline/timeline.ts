@@ -10,7 +10,7 @@ import { NONE } from "../../kernel/none.ts";
 import type { StorageHostChange } from "../../model/datastores.ts";
 import { EFFECTS, type Effect } from "../../model/effects.ts";
 import { isDefragmentation } from "../../model/failures.ts";
-import type { EvacuationFailure, WithheldBy } from "../../model/policies/recovery.ts";
+import type { EvacuationFailure, NotDeclaredDeadReason } from "../../model/policies/recovery.ts";
 import type { SilentVoter } from "../../model/quorums.ts";
 import { NO_TARGET, OBSTACLES, type Obstacle } from "../mechanisms/changes/obstacles.ts";
 import type { Context } from "../mechanisms/context.ts";
@@ -21,7 +21,7 @@ import {
   type MigrationReason,
 } from "../mechanisms/migration/outcomes.ts";
 import { HOST_UP, RUNNING } from "../state/phases.ts";
-import type { LostBy, QUORUM_DETAILS, UnavailableBy } from "./names.ts";
+import type { LossReason, QUORUM_DETAILS, UnavailableReason } from "./names.ts";
 import { NEVER, SpanTracker, TimelineRows } from "./rows.ts";
 import type { TimelineEvent } from "./table.ts";
 
@@ -137,7 +137,7 @@ export class Timeline extends TimelineRows {
     }
   }
 
-  private whyUnavailable(instance: number): UnavailableBy {
+  private whyUnavailable(instance: number): UnavailableReason {
     const { hostOf, cutOff, partitioned, stalled, volumeDown, faults } = this.state;
     if (faults[instance] > 0) return "fault";
     const host = hostOf[instance];
@@ -146,7 +146,7 @@ export class Timeline extends TimelineRows {
     return volumeDown[instance] === 1 ? "volume" : "pause";
   }
 
-  private whyLost(instance: number): LostBy {
+  private whyLost(instance: number): LossReason {
     const host = this.state.hostOf[instance];
     if (host === NONE) return "no room";
     return this.state.hostPhase[host] === HOST_UP ? "stopped" : "with its host";
@@ -166,7 +166,7 @@ export class Timeline extends TimelineRows {
     this.add("host taken out", host);
   }
 
-  override verdictWithheld(host: number, reason: WithheldBy): void {
+  override verdictWithheld(host: number, reason: NotDeclaredDeadReason): void {
     this.add(`withheld for ${reason}`, host);
   }
 

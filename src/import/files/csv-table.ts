@@ -4,7 +4,7 @@
  */
 import { type CsvRow, cellAt, parseCsv, walkCsv } from "../../text/csv.ts";
 import { UsageError } from "../../usage-error.ts";
-import { whereAt } from "./documents.ts";
+import { positionText } from "./documents.ts";
 import { type InputRow, type InputTable, type IsHeader, normalizeCell } from "./table.ts";
 
 export function csvTable(file: string, text: string, isHeader: IsHeader): InputTable {
@@ -20,7 +20,7 @@ export function csvTable(file: string, text: string, isHeader: IsHeader): InputT
 }
 
 function rowsOf(file: string, text: string, header: readonly string[]): InputRow[] {
-  const where = (offset: number) => whereAt(file, text, offset);
+  const where = (offset: number) => positionText(file, text, offset);
   const heading = header.join();
   const isHeader = (cells: readonly string[]) => cells[0] === header[0] && cells.join() === heading;
   // A row keeps only the positions of its cells, because most columns of a large export are never read.

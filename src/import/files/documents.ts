@@ -11,12 +11,13 @@ export function jsonInputs(file: string, text: string): InputDocument[] {
   const advice = "save the complete output of the command, without other text";
   return jsonDocuments(
     text,
-    (offset) => new UsageError(`${whereAt(file, text, offset)} the JSON is invalid or truncated; ${advice}`),
+    (offset) =>
+      new UsageError(`${positionText(file, text, offset)} the JSON is invalid or truncated; ${advice}`),
   );
 }
 
 /** Returns `file:line:column` for a character offset in the file's `text`. */
-export function whereAt(file: string, text: string, offset: number): string {
+export function positionText(file: string, text: string, offset: number): string {
   const { line, column } = positionIn(text, offset);
   return `${file}:${line}:${column}`;
 }

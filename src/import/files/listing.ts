@@ -3,7 +3,7 @@ import type { z } from "zod";
 import { isMap, type RawMap } from "../../scenario/paths.ts";
 import { isPagingKey } from "../../text/json/paging.ts";
 import { UsageError } from "../../usage-error.ts";
-import { type InputDocument, offsetOf, whereAt } from "./documents.ts";
+import { type InputDocument, offsetOf, positionText } from "./documents.ts";
 import type { ListingPage } from "./pages.ts";
 import { forDisplay } from "./table.ts";
 
@@ -39,7 +39,7 @@ export function listingOf(file: string, text: string, documents: readonly InputD
     const locate: Locate = (item, inner) => {
       const index = item === document.value ? [] : [page.items.indexOf(item)];
       const path = [...(page.key === undefined ? [] : [page.key]), ...index, ...inner];
-      return `${whereAt(file, text, offsetOf(text, document, path))} ${forDisplay(path.join("."))}`;
+      return `${positionText(file, text, offsetOf(text, document, path))} ${forDisplay(path.join("."))}`;
     };
     for (const item of page.items) LOCATORS.set(item, locate);
     return page;

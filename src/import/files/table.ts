@@ -76,7 +76,7 @@ export function columnOf(header: readonly string[], headings: readonly string[])
 }
 
 /** Returns the standard spelling of the text in the column `key`, or undefined to keep the text. */
-export type Respelling = (key: string, text: string) => string | undefined;
+export type SpellingNormalizer = (key: string, text: string) => string | undefined;
 
 /**
  * Returns a reader for each row of `table`. Throws a UsageError if one of the `needed` columns is missing.
@@ -85,7 +85,7 @@ export function rowReadersOf<K extends string>(
   table: InputTable,
   columns: ColumnHeadings<K>,
   needed: readonly NoInfer<K>[] = [],
-  respell?: Respelling,
+  respell?: SpellingNormalizer,
 ): RowReader<K>[] {
   const keys = Object.keys(columns) as K[];
   const at = new Map(keys.map((key) => [key, columnOf(table.header, columns[key])]));
@@ -111,9 +111,9 @@ export class RowReader<K extends string> {
   readonly #table: InputTable;
   readonly #row: InputRow;
   readonly #at: ReadonlyMap<K, number>;
-  readonly #respell: Respelling | undefined;
+  readonly #respell: SpellingNormalizer | undefined;
 
-  constructor(table: InputTable, row: InputRow, at: ReadonlyMap<K, number>, respell?: Respelling) {
+  constructor(table: InputTable, row: InputRow, at: ReadonlyMap<K, number>, respell?: SpellingNormalizer) {
     this.#respell = respell;
     this.#table = table;
     this.#row = row;

@@ -24,7 +24,7 @@ export function folderOf({ file }: { readonly file: string }): string {
 }
 
 /** Returns the `candidates` that are nearest to `folder` in the directory tree. */
-export function nearestTo<T extends { readonly folder: string }>(
+export function nearestInFolderTree<T extends { readonly folder: string }>(
   folder: string,
   candidates: readonly T[],
 ): T[] {

@@ -1,5 +1,5 @@
 /** Runs the checks that Harvester adds to those of KubeVirt when a node enters maintenance mode. */
-import { addFact, factOf } from "../restrictions.ts";
+import { addVmRestriction, findVmRestriction } from "../restrictions.ts";
 import type { RunningGuest } from "./kubevirt-guests.ts";
 import type { CheckedCluster } from "./kubevirt-launchers.ts";
 
@@ -35,15 +35,15 @@ export function checkHarvester({ cluster, nodeOf }: CheckedCluster, running: rea
 
 function checkGuest({ vm, guest }: RunningGuest): void {
   const strategy = guest.metadata.labels[STRATEGY];
-  const immovable = factOf(vm, "immovable");
+  const immovable = findVmRestriction(vm, "immovable");
   const { domain, volumes } = guest.spec;
   // Harvester refuses to drain an immovable VM, whatever maintenance strategy the VM has.
-  if (immovable !== undefined) addFact(vm, immovable.check, "blocks", immovable.messageSuffix);
+  if (immovable !== undefined) addVmRestriction(vm, immovable.check, "blocks", immovable.messageSuffix);
   else if (
     domain.devices.disks.some(({ cdrom }) => cdrom) ||
     volumes.some(({ containerDisk }) => containerDisk)
   )
-    addFact(
+    addVmRestriction(
       vm,
       "media",
       "migration doubt",
@@ -51,9 +51,9 @@ function checkGuest({ vm, guest }: RunningGuest): void {
     );
   const cause = `because its maintenance strategy is ${strategy}`;
   if (strategy === "ShutdownAndRestartAfterEnable")
-    addFact(vm, "maintenance-strategy", "restarts", `has the maintenance strategy ${strategy}`);
+    addVmRestriction(vm, "maintenance-strategy", "restarts", `has the maintenance strategy ${strategy}`);
   else if (strategy?.startsWith("Shutdown"))
-    addFact(
+    addVmRestriction(
       vm,
       "maintenance-strategy",
       "stops",

@@ -1,9 +1,15 @@
 /** Runs the checks of KubeVirt on a running VM: whether it migrates and restarts, and which nodes take it. */
-import { lackRefusal, stateRefusal } from "../../catalog/checks/refusal.ts";
+import { refusalForLackOf, refusalForState } from "../../catalog/checks/refusal.ts";
 import { type InventoryCluster, maxOf, type Vm } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
-import { addFact, factOf, limitHosts, limitMigration, recordInputs } from "../restrictions.ts";
+import {
+  addVmRestriction,
+  findVmRestriction,
+  limitHosts,
+  limitMigration,
+  recordMissingCheckInputs,
+} from "../restrictions.ts";
 import { isStateTaint, tolerates } from "./kubernetes-taints.ts";
 import type { Guest, RunningGuest } from "./kubevirt-guests.ts";
 import { type CheckedCluster, launcherNeedsOf, limitByLauncher } from "./kubevirt-launchers.ts";
@@ -36,11 +42,11 @@ function evictionOf({ platform }: InventoryCluster, { vm }: Pick<RunningGuest, "
  * Returns how a drain would move `vm` off its node, given the results of the checks so far. Returns undefined
  * if the VM blocks the drain.
  */
-export function drainOf(cluster: InventoryCluster, vm: Vm): "migration" | "restart" | undefined {
+export function drainMethodOf(cluster: InventoryCluster, vm: Vm): "migration" | "restart" | undefined {
   const eviction = evictionOf(cluster, { vm });
   if (eviction === "restart") return "restart";
-  if (factOf(vm, "blocks")) return undefined;
-  if (!factOf(vm, "immovable")) return "migration";
+  if (findVmRestriction(vm, "blocks")) return undefined;
+  if (!findVmRestriction(vm, "immovable")) return "migration";
   return eviction === "migrate" ? undefined : "restart";
 }
 
@@ -53,47 +59,63 @@ export function checkHandlers(cluster: InventoryCluster): void {
   const newest = maxOf([...nodes.values()], ({ handlerHeartbeat }) => handlerHeartbeat);
   for (const vm of cluster.vms) {
     const node = nodes.get(vm.host?.name ?? "");
-    if (node === undefined || node.isNotReady || drainOf(cluster, vm) !== "migration") continue;
+    if (node === undefined || node.isNotReady || drainMethodOf(cluster, vm) !== "migration") continue;
     const isMarked = node.labels[SCHEDULABLE] === "false";
     const isSilent = newest - (node.handlerHeartbeat ?? newest) > HEARTBEAT_GAP_MAX;
     const needs = `migrates only if virt-handler runs on ${node.name}`;
     if (isMarked && isSilent)
-      addFact(vm, "host-state", "blocks", `cannot migrate, because virt-handler has stopped on ${node.name}`);
+      addVmRestriction(
+        vm,
+        "host-state",
+        "blocks",
+        `cannot migrate, because virt-handler has stopped on ${node.name}`,
+      );
     else if (isMarked)
-      addFact(vm, "host-state", "migration doubt", `${needs}, which has the label ${SCHEDULABLE}=false`);
+      addVmRestriction(
+        vm,
+        "host-state",
+        "migration doubt",
+        `${needs}, which has the label ${SCHEDULABLE}=false`,
+      );
     else if (isSilent)
-      addFact(vm, "host-state", "migration doubt", `${needs}, whose last heartbeat is overdue`);
+      addVmRestriction(vm, "host-state", "migration doubt", `${needs}, whose last heartbeat is overdue`);
   }
 }
 
 function checkMigration({ cluster }: CheckedCluster, running: RunningGuest): void {
   const { vm, guest } = running;
   const condition = guest.status.conditions.find(({ type }) => type === "LiveMigratable");
-  recordInputs(cluster, { migration: condition !== undefined });
+  recordMissingCheckInputs(cluster, { migration: condition !== undefined });
   if (condition?.status === "False") {
     const reason = condition.reason ? ` (${condition.reason})` : "";
-    addFact(vm, "migration", "immovable", `cannot be live-migrated${reason}`);
+    addVmRestriction(vm, "migration", "immovable", `cannot be live-migrated${reason}`);
   }
   if (evictionOf(cluster, running) === "restart")
-    addFact(vm, "migration", "restarts", "has no eviction strategy that migrates it");
+    addVmRestriction(vm, "migration", "restarts", "has no eviction strategy that migrates it");
 }
 
 function checkRestart(cluster: InventoryCluster, running: RunningGuest): void {
   const { vm, guest } = running;
   if (guest.spec.volumes.some(({ emptyDisk, ephemeral }) => emptyDisk ?? ephemeral))
-    addFact(vm, "disks", "erases", "has an empty or ephemeral disk, and loses what it has written there");
+    addVmRestriction(
+      vm,
+      "disks",
+      "erases",
+      "has an empty or ephemeral disk, and loses what it has written there",
+    );
   const eviction = evictionOf(cluster, running);
   const isShutDown =
-    eviction === "restart" || (eviction !== "migrate" && factOf(vm, "immovable") !== undefined);
-  recordInputs(cluster, { automation: guest.isUnmanaged || guest.runStrategy !== undefined });
+    eviction === "restart" || (eviction !== "migrate" && findVmRestriction(vm, "immovable") !== undefined);
+  recordMissingCheckInputs(cluster, { automation: guest.isUnmanaged || guest.runStrategy !== undefined });
   if (guest.isUnmanaged) {
     const cause = guest.runStrategy ? `its run strategy is ${guest.runStrategy}` : "it has no VirtualMachine";
-    addFact(vm, "automation", "not restarted", `stays down, because ${cause}`);
-    if (isShutDown) addFact(vm, "automation", "stops", `is shut down and stays down, because ${cause}`);
+    addVmRestriction(vm, "automation", "not restarted", `stays down, because ${cause}`);
+    if (isShutDown)
+      addVmRestriction(vm, "automation", "stops", `is shut down and stays down, because ${cause}`);
   } else if (isShutDown && guest.runStrategy === "RerunOnFailure") {
     const messageSuffix =
       "is shut down, and its run strategy RerunOnFailure restarts it only if that ends in a failure";
-    addFact(vm, "automation", "stops", messageSuffix);
+    addVmRestriction(vm, "automation", "stops", messageSuffix);
   }
 }
 
@@ -101,7 +123,7 @@ function checkNodeState({ cluster, nodeOf }: CheckedCluster, { vm, guest }: Runn
   const { tolerations } = guest.spec;
   limitHosts(cluster, vm, {
     check: "host-state",
-    refusal: stateRefusal("tainted against it"),
+    refusal: refusalForState("tainted against it"),
     key: JSON.stringify(tolerations),
     sparesRunningVms: true,
     accepts: (host) =>
@@ -115,7 +137,7 @@ function checkNodeState({ cluster, nodeOf }: CheckedCluster, { vm, guest }: Runn
   if (nodeOf(vm.host)?.labels[SCHEDULABLE] === undefined) return;
   limitHosts(cluster, vm, {
     check: "host-state",
-    refusal: lackRefusal(`the label ${SCHEDULABLE}`),
+    refusal: refusalForLackOf(`the label ${SCHEDULABLE}`),
     accepts: (host) => nodeOf(host) === undefined || nodeOf(host)?.labels[SCHEDULABLE] !== undefined,
   });
 }
@@ -138,14 +160,14 @@ function checkCpu(checked: CheckedCluster, running: RunningGuest): void {
   if (architecture !== undefined)
     limitHosts(cluster, vm, {
       check: "cpu",
-      refusal: lackRefusal(`the architecture ${architecture}`),
+      refusal: refusalForLackOf(`the architecture ${architecture}`),
       accepts: (host) => (nodeOf(host)?.labels[ARCHITECTURE] ?? architecture) === architecture,
     });
   for (const label of namedCpuLabels(guest))
     if (label in own)
       limitHosts(cluster, vm, {
         check: "cpu",
-        refusal: lackRefusal(`the label ${label}`),
+        refusal: refusalForLackOf(`the label ${label}`),
         accepts: (host) => nodeOf(host)?.labels[label] === "true",
       });
   if (evictionOf(cluster, running) !== "restart") checkCpuOfMigration(checked, running, own);
@@ -166,7 +188,7 @@ function checkCpuOfMigration(
     );
   const model = guest.spec.domain.cpu?.model || "host-model";
   const [hostModel] = valuesOf("host-model-cpu");
-  recordInputs(cluster, { cpu: hostModel !== undefined || !model.startsWith("host-") });
+  recordMissingCheckInputs(cluster, { cpu: hostModel !== undefined || !model.startsWith("host-") });
   const needed = valuesOf("cpu-vendor").map((vendor) => prefixOf("cpu-vendor") + vendor);
   if (model === "host-model" && hostModel !== undefined)
     needed.push(
@@ -181,7 +203,7 @@ function checkCpuOfMigration(
     vm,
     {
       check: "cpu",
-      refusal: lackRefusal(`the CPU of its node (${cpu})`),
+      refusal: refusalForLackOf(`the CPU of its node (${cpu})`),
       key: JSON.stringify([model === "host-passthrough", needed]),
       sparesRunningVms: true,
       accepts: (host) => {
@@ -198,5 +220,5 @@ function checkCpuOfMigration(
   );
   // KubeVirt still reports such a VM as migratable, so even the strategy LiveMigrateIfPossible waits for a
   // target instead of restarting it.
-  if (isStuck && vm.settings.migration === undefined) addFact(vm, "cpu", "blocks", messageSuffix);
+  if (isStuck && vm.settings.migration === undefined) addVmRestriction(vm, "cpu", "blocks", messageSuffix);
 }

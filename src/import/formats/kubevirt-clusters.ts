@@ -5,7 +5,7 @@ import { valueAt } from "../../scenario/paths.ts";
 import type { Listing } from "../files/listing.ts";
 import type { Inventory } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
-import { clusterNameOfFile, clusterNameOfFolder, folderOf, nearestTo } from "./file-names.ts";
+import { clusterNameOfFile, clusterNameOfFolder, folderOf, nearestInFolderTree } from "./file-names.ts";
 import { isListedCluster, type ListedNode, nodesInListing } from "./kubernetes-nodes.ts";
 
 /** A Kubernetes cluster that may host VMs, with the files that list these VMs. */
@@ -46,7 +46,7 @@ export function takeHostingClusters(listings: readonly Listing[], inventory: Inv
   for (const file of files.toSorted((a, b) => rank(a) - rank(b))) {
     const { listing, folder, nodes, hostNames, objects } = file;
     const candidates = nodes.length > 0 ? withSameNodes(clusters, nodes, folder) : hostsFor(clusters, file);
-    const nearest = nearestTo(folder, candidates);
+    const nearest = nearestInFolderTree(folder, candidates);
     if (nearest.length > 1) guessed.push({ name: basename(listing.file) });
     const cluster =
       nearest[0] ??

@@ -1,8 +1,8 @@
 /** Restricts a KubeVirt VM to the nodes that have the labels and devices that its virt-launcher pod needs. */
-import { lackRefusal } from "../../catalog/checks/refusal.ts";
+import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
 import type { InventoryCluster, InventoryHost, Vm } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";
-import { addFact, type HostTest, limitHosts } from "../restrictions.ts";
+import { addVmRestriction, type HostTest, limitHosts } from "../restrictions.ts";
 import type { RunningGuest } from "./kubevirt-guests.ts";
 import { otherRequests } from "./workloads/requests.ts";
 import type { PodManifest, PodTemplateSpec } from "./workloads/schemas.ts";
@@ -78,7 +78,7 @@ export function limitByLauncher(checked: CheckedCluster, vm: Vm, { labels, resou
     // The TSC frequency restricts only a live migration, because a VM gets a new one when it restarts.
     const only = label.startsWith(TSC_FREQUENCY) ? "migration" : undefined;
     limit(
-      { check: "host-rules", refusal: lackRefusal(`the label ${label}=${value}`), only },
+      { check: "host-rules", refusal: refusalForLackOf(`the label ${label}=${value}`), only },
       (node) => node.labels[label] === value,
     );
   }
@@ -86,9 +86,12 @@ export function limitByLauncher(checked: CheckedCluster, vm: Vm, { labels, resou
     // A node that is NotReady may report no devices, but will have them again.
     const offers = ({ allocatable, isNotReady = false }: KubernetesNode): boolean =>
       (allocatable[name] ?? 0) >= amount || (isNotReady && name in allocatable);
-    limit({ check: "capacity", refusal: lackRefusal(`the resource ${name}`), key: String(amount) }, offers);
+    limit(
+      { check: "capacity", refusal: refusalForLackOf(`the resource ${name}`), key: String(amount) },
+      offers,
+    );
     if (!DEVICES.includes(name) && (own.allocatable[name] ?? Infinity) < PLENTY)
-      addFact(
+      addVmRestriction(
         vm,
         "capacity",
         "doubt",

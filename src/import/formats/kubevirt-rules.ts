@@ -4,7 +4,7 @@ import { grouped } from "../../text/format/grouped.ts";
 import type { Inventory, InventoryCluster, InventoryRule } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { KUBEVIRT_NOTES } from "../notes/kubevirt.ts";
-import { addFact } from "../restrictions.ts";
+import { addVmRestriction } from "../restrictions.ts";
 import type { ListedNode } from "./kubernetes-nodes.ts";
 import {
   exactLabelRequirements,
@@ -192,7 +192,7 @@ function togetherRules(source: RuleSource): InventoryRule[] {
         levelOf(term.topologyKey, source.nodes) === "host" &&
         all.every(({ vm }) => vm.host !== undefined && vm.host === all[0].vm.host);
       for (const { vm } of must && !isLocked ? owners : [])
-        addFact(vm, "rules", "doubt", "has a required pod affinity, which is not simulated");
+        addVmRestriction(vm, "rules", "doubt", "has a required pod affinity, which is not simulated");
       return { name, kind: "together", must, vms: all.map(({ vm }) => vm), bindsToOneHost: must && isLocked };
     },
   );

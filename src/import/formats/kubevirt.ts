@@ -15,7 +15,7 @@ import {
 } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";
 import { addNote } from "../notes/add.ts";
-import { recordInputs } from "../restrictions.ts";
+import { recordMissingCheckInputs } from "../restrictions.ts";
 import { type Enumeration, noteUnknownValues } from "./enumerations.ts";
 import { clusterNameOfFolder } from "./file-names.ts";
 import type { Format } from "./format.ts";
@@ -109,7 +109,7 @@ function addKubevirtCluster(source: HostingCluster, isOneOfSeveral: boolean, inv
   const [hasNodes, hasNoClaims] = [nodes.length > 0, cluster.vms.every(({ claims }) => !claims?.length)];
   // The inputs that are marked as missing here can still be supplied by the reader of workloads, which runs
   // later.
-  recordInputs(cluster, {
+  recordMissingCheckInputs(cluster, {
     pods: false,
     quotas: false,
     budgets: false,

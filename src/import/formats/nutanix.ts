@@ -16,7 +16,7 @@ import {
   type Vm,
 } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
-import { addFact, recordInputs } from "../restrictions.ts";
+import { addVmRestriction, recordMissingCheckInputs } from "../restrictions.ts";
 import { type Enumeration, noteUnknownValues } from "./enumerations.ts";
 import type { Format } from "./format.ts";
 
@@ -169,7 +169,7 @@ export const nutanix: Format = {
     checkValues(hosts, vms, inventory);
     for (const host of hosts) checkHost(clusterOf(host.cluster.uuid), host);
     for (const cluster of clusters.values()) {
-      recordInputs(cluster, { "host-state": hosts.length > 0 });
+      recordMissingCheckInputs(cluster, { "host-state": hosts.length > 0 });
       limitMaintenance(cluster);
     }
   },
@@ -194,12 +194,13 @@ function limitMaintenance({ name, hosts, facts }: InventoryCluster): void {
 
 function checkVm(cluster: InventoryCluster, vm: Vm, listed: z.infer<typeof VM>): void {
   const { isLiveMigrateCapable, isCpuPassthroughEnabled, gpus, pcieDevices } = listed;
-  recordInputs(cluster, { migration: isLiveMigrateCapable !== undefined });
+  recordMissingCheckInputs(cluster, { migration: isLiveMigrateCapable !== undefined });
   if (isLiveMigrateCapable === true) return;
-  if (isCpuPassthroughEnabled) addFact(vm, "migration", "immovable", "uses CPU passthrough");
+  if (isCpuPassthroughEnabled) addVmRestriction(vm, "migration", "immovable", "uses CPU passthrough");
   if (pcieDevices?.length || gpus?.some(({ mode }) => mode?.startsWith("PASSTHROUGH")))
-    addFact(vm, "migration", "immovable", "has a passthrough device");
-  if (isLiveMigrateCapable === false) addFact(vm, "migration", "immovable", "cannot be live-migrated");
+    addVmRestriction(vm, "migration", "immovable", "has a passthrough device");
+  if (isLiveMigrateCapable === false)
+    addVmRestriction(vm, "migration", "immovable", "cannot be live-migrated");
 }
 
 /**
@@ -231,7 +232,7 @@ function checkValues(
 
 function checkHost(cluster: InventoryCluster, host: z.infer<typeof HOST>): void {
   const { hostName, maintenanceState, hypervisor, nodeStatus = "NORMAL", isDegraded } = host;
-  recordInputs(cluster, { "host-state": (maintenanceState ?? hypervisor?.state) !== undefined });
+  recordMissingCheckInputs(cluster, { "host-state": (maintenanceState ?? hypervisor?.state) !== undefined });
   const isLeaving = nodeStatus.endsWith("TO_BE_REMOVED");
   if (!isDegraded && !isLeaving) return;
   const text = `${hostName} is ${isDegraded ? "degraded" : "being removed"}, so the cluster may not spare another host.`;

@@ -4,7 +4,7 @@ import { basename } from "node:path";
 import { z } from "zod";
 import { type RawMap, valueAt } from "../../scenario/paths.ts";
 import { UsageError } from "../../usage-error.ts";
-import type { ObservedCall, ObservedParty } from "../applications.ts";
+import type { CallEndpoint, ObservedCall } from "../applications.ts";
 import { itemsOf } from "../files/listing.ts";
 import { columnOf, type InputTable, rowReadersOf } from "../files/table.ts";
 import { INVENTORY_LEVELS, type Inventory } from "../inventory.ts";
@@ -112,7 +112,7 @@ export function noteUnmatchedCalls({ observedCalls: calls = [], notes }: Invento
   const unmatched = calls
     .flatMap(({ caller, callee }) => [caller, callee])
     .filter(({ name, isMatched }) => !isMatched && name !== UNKNOWN);
-  const labelOf = ({ name, namespace }: ObservedParty): string => (namespace ? `${namespace}/${name}` : name);
+  const labelOf = ({ name, namespace }: CallEndpoint): string => (namespace ? `${namespace}/${name}` : name);
   addNote(
     { notes },
     "unmatched-calls",

@@ -1,10 +1,10 @@
 /** Runs the checks of OpenStack on the servers, server groups and aggregates of a cloud. */
-import { lackRefusal, stateRefusal } from "../../catalog/checks/refusal.ts";
+import { refusalForLackOf, refusalForState } from "../../catalog/checks/refusal.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import { type InventoryCluster, type InventoryHost, type InventoryRule, MIB, type Vm } from "../inventory.ts";
-import { addFact, limitHosts } from "../restrictions.ts";
+import { addVmRestriction, limitHosts } from "../restrictions.ts";
 import type { NodeInventory } from "./openstack-inventories.ts";
 import type { Flavor, Hypervisor, Server } from "./openstack-lists.ts";
 
@@ -47,9 +47,14 @@ export function checkServer(
     return;
   }
   if (WAITS_FOR_USER.test(status))
-    addFact(vm, "vm-state", "blocks", `is in the state ${status}, in which Nova refuses a live migration`);
+    addVmRestriction(
+      vm,
+      "vm-state",
+      "blocks",
+      `is in the state ${status}, in which Nova refuses a live migration`,
+    );
   else if (!MIGRATABLE.test(status) || (task !== undefined && task !== "None"))
-    addFact(
+    addVmRestriction(
       vm,
       "vm-state",
       "migration doubt",
@@ -57,11 +62,16 @@ export function checkServer(
     );
   const specs = new Map(flavor?.Properties);
   if ([...specs.keys()].some((key) => /^(pci_passthrough:alias|accel:)/.test(key)))
-    addFact(vm, "flavors", "immovable", "has a passthrough device");
+    addVmRestriction(vm, "flavors", "immovable", "has a passthrough device");
   if (/^(true|yes|on|1)$/i.test(specs.get("hw:mem_encryption") ?? ""))
-    addFact(vm, "flavors", "immovable", "has encrypted memory, which Nova cannot live-migrate");
+    addVmRestriction(vm, "flavors", "immovable", "has encrypted memory, which Nova cannot live-migrate");
   if (specs.has("hw:tpm_version"))
-    addFact(vm, "flavors", "doubt", "has a vTPM, which most releases of Nova neither migrate nor evacuate");
+    addVmRestriction(
+      vm,
+      "flavors",
+      "doubt",
+      "has a vTPM, which most releases of Nova neither migrate nor evacuate",
+    );
 }
 
 /**
@@ -109,7 +119,7 @@ export function limitByHypervisorType(
     if (type === undefined) continue;
     limitHosts(cluster, vm, {
       check: "host-state",
-      refusal: stateRefusal(`not of the hypervisor type ${type}`),
+      refusal: refusalForState(`not of the hypervisor type ${type}`),
       accepts: (host) => (typeOf(host) ?? type) === type,
     });
   }
@@ -195,7 +205,7 @@ export function limitByAggregates(
     const key = filteredOf(vm.host);
     limitHosts(cluster, vm, {
       check: "aggregates",
-      refusal: stateRefusal("not in the same host aggregates"),
+      refusal: refusalForState("not in the same host aggregates"),
       key,
       accepts: (host) => filteredOf(host) === key || undefined,
       unless: "the properties of the aggregates admit it, which depends on the scheduler's filters",
@@ -207,7 +217,7 @@ export function limitByAggregates(
       const required = accepted.lastIndexOf(value) > 0 ? [value] : accepted;
       limitHosts(cluster, vm, {
         check: "aggregates",
-        refusal: lackRefusal(`the aggregate property ${name}=${value} of its flavor`),
+        refusal: refusalForLackOf(`the aggregate property ${name}=${value} of its flavor`),
         key: String(required),
         accepts: (host) => valuesOf(host, name).some((each) => required.includes(each)) || undefined,
         unless: "the scheduler does not match flavors to aggregates",
@@ -229,7 +239,7 @@ export function checkServerGroup(
   if (kind === "together") {
     const hosts = new Set(members.flatMap(({ host }) => host ?? []));
     if (hosts.size === 0) return;
-    const refusal = stateRefusal(`outside its affinity group ${name}`);
+    const refusal = refusalForState(`outside its affinity group ${name}`);
     const key = members[0].server.ID;
     // Nova counts a server's current host as a host of the server group, even if the group has no other
     // member.
@@ -243,7 +253,7 @@ export function checkServerGroup(
   for (const vm of running)
     limitHosts(cluster, vm, {
       check: "rules",
-      refusal: stateRefusal(`taken by a stopped member of its group ${name}`),
+      refusal: refusalForState(`taken by a stopped member of its group ${name}`),
       key: members[0].server.ID,
       sparesRunningVms: true,
       accepts: (host) => {

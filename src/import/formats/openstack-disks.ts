@@ -1,5 +1,5 @@
 /** Keeps servers off the hosts on which Placement would refuse their disks, even on shared storage. */
-import { stateRefusal } from "../../catalog/checks/refusal.ts";
+import { refusalForState } from "../../catalog/checks/refusal.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { GIB, type InventoryCluster, type InventoryHost } from "../inventory.ts";
@@ -22,7 +22,7 @@ export function limitByDiskSpace(
       if (!disk) continue;
       limitHosts(cluster, vm, {
         check: "capacity",
-        refusal: stateRefusal("short of DISK_GB in Placement"),
+        refusal: refusalForState("short of DISK_GB in Placement"),
         key: `${source?.name} ${disk}`,
         accepts: (host) => {
           const free = host === source ? Infinity : freeDiskOf(inventories.get(host));

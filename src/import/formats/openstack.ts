@@ -24,7 +24,7 @@ import {
 } from "../inventory.ts";
 import { addGeneralNote, addNote } from "../notes/add.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
-import { recordInputs } from "../restrictions.ts";
+import { recordMissingCheckInputs } from "../restrictions.ts";
 import { noteUnknownValues } from "./enumerations.ts";
 import type { Format } from "./format.ts";
 import {
@@ -162,7 +162,7 @@ function recordLists(
   const isEmpty = (word: string): boolean => emptyFiles.some((name) => name.toLowerCase().includes(word));
   const aggregates = AGGREGATES.in(listings);
   const zones = new Set(cluster.hosts.map(({ place }) => place.zone));
-  recordInputs(cluster, {
+  recordMissingCheckInputs(cluster, {
     rules: GROUPS.in(listings).length > 0 || isEmpty("group"),
     aggregates: aggregates.length > 0 ? aggregates.every(({ Hosts }) => Hosts) : isEmpty("aggregate"),
     "host-state": SERVICES.in(listings).length > 0,

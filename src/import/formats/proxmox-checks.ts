@@ -1,8 +1,8 @@
 /** Runs the checks of Proxmox VE on the guests of a cluster. */
-import { lackRefusal } from "../../catalog/checks/refusal.ts";
+import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { InventoryCluster, Vm } from "../inventory.ts";
-import { addFact, limitHosts } from "../restrictions.ts";
+import { addVmRestriction, limitHosts } from "../restrictions.ts";
 import type { Enumeration } from "./enumerations.ts";
 
 export interface GuestState {
@@ -55,8 +55,9 @@ export function checkGuest({ facts }: InventoryCluster, vm: Vm, guest: GuestStat
     facts.doubts.push({ check: "vm-state", text, hosts: [vm.host] });
     return;
   }
-  if (lock) addFact(vm, "vm-state", "blocks", `is locked (${lock}), so Proxmox VE refuses to migrate it`);
-  if (UNSETTLED.test(hastate)) addFact(vm, "vm-state", "doubt", `has the HA state ${hastate}`);
+  if (lock)
+    addVmRestriction(vm, "vm-state", "blocks", `is locked (${lock}), so Proxmox VE refuses to migrate it`);
+  if (UNSETTLED.test(hastate)) addVmRestriction(vm, "vm-state", "doubt", `has the HA state ${hastate}`);
   if (!isManagedByHa(guest)) vm.whyManual = "Maintenance mode moves only the guests that HA manages";
 }
 
@@ -81,7 +82,7 @@ export function checkStorage(cluster: InventoryCluster, storages: readonly NodeS
     for (const vm of users)
       limitHosts(cluster, vm, {
         check: "datastores",
-        refusal: lackRefusal(`the storage ${name}`),
+        refusal: refusalForLackOf(`the storage ${name}`),
         // A node that is offline reports no storage, but will have it again.
         accepts: (host) => nodes.has(host.name) || host.state === "offline" || (isOnly ? false : undefined),
         unless: "the guest has no disk on that storage, which the exports do not say",

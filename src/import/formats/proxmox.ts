@@ -17,9 +17,9 @@ import {
   type Vm,
 } from "../inventory.ts";
 import { addGeneralNote, addNote } from "../notes/add.ts";
-import { addFact, recordInputs } from "../restrictions.ts";
+import { addVmRestriction, recordMissingCheckInputs } from "../restrictions.ts";
 import { noteUnknownValues } from "./enumerations.ts";
-import { clusterNameOfFile, folderOf, nearestTo } from "./file-names.ts";
+import { clusterNameOfFile, folderOf, nearestInFolderTree } from "./file-names.ts";
 import type { Format } from "./format.ts";
 import { checkGuest, checkStorage, isManagedByHa, PROXMOX_VALUES } from "./proxmox-checks.ts";
 import { haRules, isHaEntry, isOfType, PROXMOX_FLAG } from "./proxmox-ha.ts";
@@ -85,7 +85,7 @@ export const proxmox: Format = {
       inventory,
     );
     const clusterFor = (listing: Listing) => {
-      const nearest = nearestTo(folderOf(listing), clusters);
+      const nearest = nearestInFolderTree(folderOf(listing), clusters);
       if (nearest.length === 1) return nearest[0].cluster;
       throw new UsageError(
         `${listing.file}: HA rules require the /cluster/resources output of exactly one cluster, but the files contain ${clusters.length}; put each cluster's files in a folder of its own`,
@@ -100,7 +100,7 @@ export const proxmox: Format = {
         withRules.has(cluster) ||
         emptyFiles.some((name) => /rules|groups/i.test(name)) ||
         cluster.vms.every(({ whyManual }) => whyManual !== undefined);
-      recordInputs(cluster, { rules: hasRules, "host-rules": hasRules });
+      recordMissingCheckInputs(cluster, { rules: hasRules, "host-rules": hasRules });
     }
   },
 };
@@ -210,10 +210,10 @@ function clusterOf(listings: readonly Listing[], name: string, inventory: Invent
     if (guest.status === "running")
       noteUnknownValues(inventory, "VM", vm.name, [[PROXMOX_VALUES.guestHaState, guest.hastate]]);
     if (!guest.template) checkGuest(cluster, vm, guest);
-    if (guest.type === "lxc") addFact(vm, "vm-state", "restarts", "is a container");
+    if (guest.type === "lxc") addVmRestriction(vm, "vm-state", "restarts", "is a container");
   }
   checkStorage(cluster, storages);
-  recordInputs(cluster, { datastores: storages.length > 0 });
+  recordMissingCheckInputs(cluster, { datastores: storages.length > 0 });
   addNote(inventory, "proxmox-vms-not-running", unsettled);
   addNote(
     inventory,

@@ -2,7 +2,7 @@
 import { grouped } from "../../text/format/grouped.ts";
 import type { RowReader } from "../files/table.ts";
 import type { InventoryCluster, InventoryHost } from "../inventory.ts";
-import { addFact, limitMigration, recordInputs } from "../restrictions.ts";
+import { addVmRestriction, limitMigration, recordMissingCheckInputs } from "../restrictions.ts";
 import { DatastoreChecks } from "./rvtools-datastores.ts";
 import { checkHardware, type HostRows } from "./rvtools-hardware.ts";
 import type { RowsOfVm } from "./rvtools-joins.ts";
@@ -52,15 +52,25 @@ export function checkVms(checked: CheckedExport): void {
     for (const drive of [...cdsOf(row), ...floppiesOf(row)]) checkDrive(running, drive, datastores);
     checkHardware(running, hostRows);
     if (disks.some((disk) => /^virtual/i.test(disk.text("sharedBus") ?? "")))
-      addFact(vm, "shared-buses", "immovable", "has a SCSI controller with virtual bus sharing");
+      addVmRestriction(vm, "shared-buses", "immovable", "has a SCSI controller with virtual bus sharing");
     if (usbDevicesOf(row).some((device) => isCellSet(device.text("connected"))))
-      addFact(vm, "usb", "migration doubt", "has a connected USB device, which may tie it to its host");
+      addVmRestriction(
+        vm,
+        "usb",
+        "migration doubt",
+        "has a connected USB device, which may tie it to its host",
+      );
     if (isCellSet(row.text("passthrough")))
-      addFact(vm, "vm-state", "doubt", "permits hot plugging of passthrough devices, and so may have one");
+      addVmRestriction(
+        vm,
+        "vm-state",
+        "doubt",
+        "permits hot plugging of passthrough devices, and so may have one",
+      );
     if (hasDisks && disks.length === 0 && isCellSet(row.text("diskCount")))
-      addFact(vm, "disks", "doubt", "has disks that the vDisk sheet omits");
+      addVmRestriction(vm, "disks", "doubt", "has disks that the vDisk sheet omits");
     if (hasAdapters && adapters.length === 0 && isCellSet(row.text("adapterCount")))
-      addFact(vm, "networks", "doubt", "has network adapters that the vNetwork sheet omits");
+      addVmRestriction(vm, "networks", "doubt", "has network adapters that the vNetwork sheet omits");
   }
   if (clusters.length > 0) datastores.addUnused(clusters[0], rowsOf(SHEETS.vDatastore));
   for (const cluster of clusters) recordSheets(cluster, checked);
@@ -76,12 +86,23 @@ function checkDrive(running: RvtoolsVm, drive: SheetRecord<"vCD">, datastores: D
     const messageSuffix = `has a connected image on ${datastore}, which no other host mounts`;
     if (test !== undefined) limitMigration(cluster, vm, { ...test, only: "migration" }, messageSuffix);
   } else if (/remote|client/i.test(backing))
-    addFact(vm, "media", "immovable", "has a drive that is connected to a client device");
+    addVmRestriction(vm, "media", "immovable", "has a drive that is connected to a client device");
   else if (backing.includes("[]"))
-    addFact(vm, "media", "immovable", "has a connected image on its host, such as that of VMware Tools");
+    addVmRestriction(
+      vm,
+      "media",
+      "immovable",
+      "has a connected image on its host, such as that of VMware Tools",
+    );
   else if (/^(ATAPI|device)\b/i.test(backing))
-    addFact(vm, "media", "immovable", "is connected to a drive of its host");
-  else addFact(vm, "media", "migration doubt", "has a connected drive whose medium the export does not give");
+    addVmRestriction(vm, "media", "immovable", "is connected to a drive of its host");
+  else
+    addVmRestriction(
+      vm,
+      "media",
+      "migration doubt",
+      "has a connected drive whose medium the export does not give",
+    );
 }
 
 /** Records the checks whose sheets or columns the export lacks. */
@@ -90,7 +111,7 @@ function recordSheets(cluster: InventoryCluster, { has, hostRows }: CheckedExpor
   const allHave = (key: "maxEvc" | "currentEvc" | "cpuModel" | "vmotion" | "maintenance"): boolean =>
     rows.every((row) => row?.text(key) !== undefined);
   const hasOneCpuModel = allHave("cpuModel") && new Set(rows.map((row) => row?.text("cpuModel"))).size === 1;
-  recordInputs(cluster, {
+  recordMissingCheckInputs(cluster, {
     disks: has(SHEETS.vDisk, "path"),
     "shared-buses": has(SHEETS.vDisk, "sharedBus"),
     media: has(SHEETS.vCD, "connected", "backing"),

@@ -1,7 +1,7 @@
 /** Checks the state of the hosts of a vSphere cluster, and compares the counts that its sheets report. */
 import { pluralize } from "../../text/format/format.ts";
 import type { InventoryCluster, InventoryHost } from "../inventory.ts";
-import { recordInputs } from "../restrictions.ts";
+import { recordMissingCheckInputs } from "../restrictions.ts";
 import type { HostRows } from "./rvtools-hardware.ts";
 import { checkClusterAgents } from "./rvtools-recovery.ts";
 import { isCellSet, type SheetRecord } from "./rvtools-sheets.ts";
@@ -23,7 +23,7 @@ export function checkCluster(cluster: InventoryCluster, rows: ClusterRows): void
   );
   const hasRow = (...keys: ("ha" | "drs" | "admission")[]): boolean =>
     cluster.isStandalone === true || keys.every((key) => clusterRow?.text(key) !== undefined);
-  recordInputs(cluster, { automation: hasRow("ha", "drs"), admission: hasRow("admission") });
+  recordMissingCheckInputs(cluster, { automation: hasRow("ha", "drs"), admission: hasRow("admission") });
   if (clusterRow !== undefined) checkHostCounts(cluster, clusterRow);
 }
 
@@ -40,7 +40,7 @@ function checkHost(cluster: InventoryCluster, host: InventoryHost, { hostRows, v
   const reported = Number(row?.text("vmCount"));
   const running = vms.filter(isPoweredOn).length;
   if (!(running < reported)) return;
-  recordInputs(cluster, { inventory: false });
+  recordMissingCheckInputs(cluster, { inventory: false });
   const isRemark = vms.length >= reported;
   cluster.facts.doubts.push({
     check: "inventory",

@@ -1,10 +1,10 @@
 /** Restricts the VMs of an RVTools export to the hosts that mount their datastores. */
 import type { CheckName } from "../../catalog/checks/index.ts";
-import { lackRefusal } from "../../catalog/checks/refusal.ts";
+import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import type { InventoryCluster, InventoryDatastore, Vm } from "../inventory.ts";
-import { addFact, type HostTest, limitHosts, recordInputs } from "../restrictions.ts";
+import { addVmRestriction, type HostTest, limitHosts, recordMissingCheckInputs } from "../restrictions.ts";
 import { isCellSet, isTotal, type SheetRecord } from "./rvtools-sheets.ts";
 import { datastoreIn, type RvtoolsVm, type VmDetails } from "./rvtools-vms.ts";
 
@@ -26,21 +26,21 @@ export class DatastoreChecks {
     for (const name of new Set([home, ...disks.map((disk) => datastoreIn(disk.text("path")))])) {
       const check = name === home ? "datastores" : "disks";
       if (name === "") {
-        recordInputs(cluster, { [check]: false });
+        recordMissingCheckInputs(cluster, { [check]: false });
         continue;
       }
       const rows = this.#details.datastoreRows(row, name);
       const isLocal = rows.length === 1 && rows[0].number("hosts") === 1;
       this.#datastoreIn(cluster, name, isLocal ? vm.host?.name : undefined).vms?.push(vm);
       if (rows.length === 1 && rows[0].text("accessible") && !isCellSet(rows[0].text("accessible")))
-        addFact(vm, check, "doubt", `has files on the datastore ${name}, which is not accessible`);
+        addVmRestriction(vm, check, "doubt", `has files on the datastore ${name}, which is not accessible`);
       // A VM on local storage is already tied to its host, so it needs no further restriction.
       if (vm.settings.storage === "local") continue;
       const test = this.mountTest(running, name, check);
       if (test !== undefined) limitHosts(cluster, vm, test);
     }
     if (disks.some((disk) => isCellSet(disk.text("raw"))))
-      addFact(
+      addVmRestriction(
         vm,
         "disks",
         "doubt",
@@ -67,7 +67,7 @@ export class DatastoreChecks {
   mountTest({ row, vm, cluster }: RvtoolsVm, name: string, check: CheckName): HostTest | undefined {
     const rows = this.#details.datastoreRows(row, name);
     const count = rows.length === 1 ? rows[0].number("hosts") : undefined;
-    const refusal = lackRefusal(`its datastore ${name}`);
+    const refusal = refusalForLackOf(`its datastore ${name}`);
     if (rows.length === 1 && this.#listsHostOf(rows[0], vm)) {
       const mounts = this.#finderOf(rows[0]);
       const key = rows[0].text("hostNames");
@@ -75,10 +75,10 @@ export class DatastoreChecks {
     }
     if (count === 1 && vm.host !== undefined)
       return { check, refusal, key: vm.host.name, accepts: (host) => host === vm.host };
-    recordInputs(cluster, { datastores: false });
+    recordMissingCheckInputs(cluster, { datastores: false });
     if (count !== undefined && count < cluster.hosts.length) {
       const messageSuffix = `uses the datastore ${name}, and the export does not say which ${pluralize(count, "host")} mount it`;
-      addFact(vm, check, check === "media" ? "migration doubt" : "doubt", messageSuffix);
+      addVmRestriction(vm, check, check === "media" ? "migration doubt" : "doubt", messageSuffix);
     }
     return undefined;
   }

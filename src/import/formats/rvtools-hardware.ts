@@ -1,7 +1,7 @@
 /** Restricts the VMs of an RVTools export to the hosts whose CPU and ESXi release can run them. */
-import { lackRefusal } from "../../catalog/checks/refusal.ts";
+import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
 import type { InventoryHost } from "../inventory.ts";
-import { addFact, limitHosts, limitMigration, recordInputs } from "../restrictions.ts";
+import { addVmRestriction, limitHosts, limitMigration, recordMissingCheckInputs } from "../restrictions.ts";
 import { isCellSet, type SheetRecord } from "./rvtools-sheets.ts";
 import type { RvtoolsVm } from "./rvtools-vms.ts";
 import { coversEvcMode, esxiRelease, newestHardwareVersion } from "./vsphere-compatibility.ts";
@@ -34,7 +34,7 @@ function checkVendor({ vm, cluster }: RvtoolsVm, hostRows: HostRows): void {
   if (vendor === undefined) return;
   limitHosts(cluster, vm, {
     check: "cpu",
-    refusal: lackRefusal(`an ${vendor} CPU`),
+    refusal: refusalForLackOf(`an ${vendor} CPU`),
     accepts: (host) => (vendorOf(hostRows.get(host)) ?? vendor) === vendor,
   });
 }
@@ -47,7 +47,7 @@ function checkEvcMode({ row, vm, cluster }: RvtoolsVm, hostRows: HostRows): void
   if (mode === undefined) return;
   limitHosts(cluster, vm, {
     check: "cpu",
-    refusal: lackRefusal(`the CPU features of ${mode}`),
+    refusal: refusalForLackOf(`the CPU features of ${mode}`),
     key: String(required),
     accepts: (host) => {
       const offered = evcModeOf(hostRows.get(host));
@@ -63,12 +63,12 @@ function checkHardwareVersion({ row, vm, cluster }: RvtoolsVm): void {
   const version = Number(/\d+/.exec(row.text("hardwareVersion") ?? "")?.[0]);
   const own = esxiRelease(vm.host?.version);
   if (Number.isNaN(version) || own === undefined) {
-    recordInputs(cluster, { "hardware-version": false });
+    recordMissingCheckInputs(cluster, { "hardware-version": false });
     return;
   }
   limitHosts(cluster, vm, {
     check: "hardware-version",
-    refusal: lackRefusal(`support for hardware version ${version}`),
+    refusal: refusalForLackOf(`support for hardware version ${version}`),
     key: String(own),
     accepts: (host) => {
       const release = esxiRelease(host.version) ?? own;
@@ -83,12 +83,12 @@ function checkVmotion({ vm, cluster }: RvtoolsVm, hostRows: HostRows): void {
   const hasVmotion = (host?: InventoryHost): boolean =>
     isCellSet(hostRows.get(host)?.text("vmotion") ?? "true");
   if (!hasVmotion(vm.host)) {
-    addFact(vm, "migration", "immovable", "is on a host without vMotion support");
+    addVmRestriction(vm, "migration", "immovable", "is on a host without vMotion support");
     return;
   }
   const test = {
     check: "migration",
-    refusal: lackRefusal("vMotion support"),
+    refusal: refusalForLackOf("vMotion support"),
     accepts: hasVmotion,
     only: "migration",
   } as const;

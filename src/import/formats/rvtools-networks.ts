@@ -1,10 +1,10 @@
 /** Restricts the VMs of an RVTools export to the hosts that have their networks. */
 
-import { lackRefusal, stateRefusal } from "../../catalog/checks/refusal.ts";
+import { refusalForLackOf, refusalForState } from "../../catalog/checks/refusal.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import type { InventoryHost } from "../inventory.ts";
-import { addFact, limitHosts, recordInputs } from "../restrictions.ts";
+import { addVmRestriction, limitHosts, recordMissingCheckInputs } from "../restrictions.ts";
 import { narrowCandidates } from "./narrowed.ts";
 import { isCellSet, type SheetRecord } from "./rvtools-sheets.ts";
 import { LIST_SEPARATOR, type RvtoolsVm } from "./rvtools-vms.ts";
@@ -53,7 +53,7 @@ export class NetworkChecks {
     const isConnected = isCellSet(adapter.text("connected") ?? "true");
     if (!isConnected || network === undefined) return;
     if (isStandard) this.#checkStandard(running, network);
-    else recordInputs(cluster, { networks: false });
+    else recordMissingCheckInputs(cluster, { networks: false });
   }
 
   /**
@@ -74,7 +74,7 @@ export class NetworkChecks {
     if (found === undefined) return false;
     limitHosts(cluster, vm, {
       check: "networks",
-      refusal: stateRefusal(`not in its distributed switch ${name}`),
+      refusal: refusalForState(`not in its distributed switch ${name}`),
       accepts: (host) => hasHost(found, host),
     });
     return true;
@@ -83,7 +83,7 @@ export class NetworkChecks {
   #checkStandard({ vm, cluster }: RvtoolsVm, network: string): void {
     limitHosts(cluster, vm, {
       check: "networks",
-      refusal: lackRefusal(`its port group ${network}`),
+      refusal: refusalForLackOf(`its port group ${network}`),
       accepts: (host) => this.#portGroups.get(host)?.has(network) ?? false,
     });
     const { switch: switchName, vlan } = this.#portGroups.get(vm.host)?.get(network) ?? {};
@@ -91,15 +91,15 @@ export class NetworkChecks {
     const other =
       vlan && cluster.hosts.find((host) => (this.#portGroups.get(host)?.get(network)?.vlan ?? vlan) !== vlan);
     if (other)
-      addFact(
+      addVmRestriction(
         vm,
         "networks",
         "doubt",
         `may lose its network, because ${network} has another VLAN on ${other.name}`,
       );
     const uplinked = this.#uplinked.get(vm.host);
-    if (switchName === undefined || !uplinked?.size) recordInputs(cluster, { uplinks: false });
+    if (switchName === undefined || !uplinked?.size) recordMissingCheckInputs(cluster, { uplinks: false });
     else if (!uplinked.has(switchName))
-      addFact(vm, "uplinks", "immovable", `is connected to ${network}, whose switch has no uplink`);
+      addVmRestriction(vm, "uplinks", "immovable", `is connected to ${network}, whose switch has no uplink`);
   }
 }

@@ -1,6 +1,6 @@
 /** Finds the signs in vInfo that HA or DRS would not act now, although the cluster has them enabled. */
 import type { InventoryCluster } from "../inventory.ts";
-import { addFact } from "../restrictions.ts";
+import { addVmRestriction } from "../restrictions.ts";
 import { isCellSet, type SheetRecord } from "./rvtools-sheets.ts";
 import { isClusterAgent, isPoweredOn, type RvtoolsVm } from "./rvtools-vms.ts";
 import { stopDrsWithoutAgents } from "./vsphere.ts";
@@ -11,10 +11,16 @@ export function checkRestarts(vms: readonly RvtoolsVm[]): void {
     // only an unexpected lack of protection is recorded.
     const expectsHa = cluster.settings.recovery !== "people" && vm.settings.recovery === undefined;
     if (expectsHa && !cluster.isStandalone && !isCellSet(row.text("isProtected") ?? "true"))
-      addFact(vm, "automation", "not restarted", "stays down, because HA does not protect it now");
-    if (isCellSet(row.text("isFailingOver"))) addFact(vm, "vm-state", "doubt", "is being failed over by HA");
+      addVmRestriction(vm, "automation", "not restarted", "stays down, because HA does not protect it now");
+    if (isCellSet(row.text("isFailingOver")))
+      addVmRestriction(vm, "vm-state", "doubt", "is being failed over by HA");
     if (isCellSet(row.text("entersSetup")))
-      addFact(vm, "vm-state", "restart doubt", "enters the BIOS setup at its next start, and may wait there");
+      addVmRestriction(
+        vm,
+        "vm-state",
+        "restart doubt",
+        "enters the BIOS setup at its next start, and may wait there",
+      );
   }
 }
 

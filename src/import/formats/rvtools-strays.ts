@@ -12,7 +12,7 @@ import { isPoweredOn } from "./rvtools-vms.ts";
 const NAMES_MAX = 3;
 
 /** Reports the `unmatched` rows of VMs, and the rows of networks whose host is not listed. */
-export function checkStrayRows(
+export function reportUnmatchedRows(
   inventory: Inventory,
   { clusters, hostIn, rowsOf }: CheckedExport,
   unmatched: Iterable<RowOfVm>,

@@ -10,7 +10,7 @@ import { VSPHERE_VALUES } from "./vsphere-enumerations.ts";
 type EnumeratedKey = keyof typeof VSPHERE_VALUES;
 
 /** Replaces a number or another spelling in an enumerated column with the name in the vSphere API. */
-export function respelled(key: string, text: string): string | undefined {
+export function toVsphereSpelling(key: string, text: string): string | undefined {
   return Object.hasOwn(VSPHERE_VALUES, key)
     ? knownValueOf(VSPHERE_VALUES[key as EnumeratedKey], text)
     : undefined;

@@ -33,9 +33,9 @@ import {
   type SheetRecord,
   sheetOf,
 } from "./rvtools-sheets.ts";
-import { checkStrayRows } from "./rvtools-strays.ts";
+import { reportUnmatchedRows } from "./rvtools-strays.ts";
 import { IRRELEVANT_RVTOOLS_PARTS, noteUnmodeled } from "./rvtools-unused.ts";
-import { checkValues, respelled } from "./rvtools-values.ts";
+import { checkValues, toVsphereSpelling } from "./rvtools-values.ts";
 import {
   exclusionReasonOf,
   hasUnpairedRules,
@@ -198,7 +198,7 @@ class RvtoolsExport {
     checkVms(checked);
     checkRestarts(vms);
     checkValues(this.#inventory, checked, clusterRows);
-    checkStrayRows(this.#inventory, checked, joins.unmatched);
+    reportUnmatchedRows(this.#inventory, checked, joins.unmatched);
   }
 
   #noteGaps(rows: readonly SheetRecord<"vInfo">[]): void {
@@ -270,7 +270,7 @@ class RvtoolsExport {
     const sheetTables = this.#tables.filter((table) => sheetOf(table) === sheet && table.header.length > 0);
     if (sheet.isDetail)
       for (const { header, markRead } of sheetTables) for (const column of header.keys()) markRead?.(column);
-    return sheetTables.flatMap((table) => rowReadersOf(table, sheet.columns, needed, respelled));
+    return sheetTables.flatMap((table) => rowReadersOf(table, sheet.columns, needed, toVsphereSpelling));
   }
 
   /** Returns whether the export has `sheet` with all `columns`. A sheet without a header is an empty one. */

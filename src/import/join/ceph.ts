@@ -3,7 +3,7 @@ import { majority } from "../../model/structure/terms.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import type { CephState, Inventory, InventoryCluster, InventoryHost } from "../inventory.ts";
-import { recordInputs } from "../restrictions.ts";
+import { recordMissingCheckInputs } from "../restrictions.ts";
 
 /** The default `size` and `min_size` of a pool (Ceph, osd_pool_default_size). */
 const [COPIES, COPIES_MIN] = [3, 2];
@@ -16,7 +16,9 @@ export function joinCeph({ clusters, ceph }: Inventory): void {
     // Only Proxmox VE's export shows which storage the guests use. On other platforms, a VM of unknown
     // storage may be on Ceph.
     const mayUseCeph = cluster.vms.some(({ settings }) => (settings.storage ?? "ceph") === "ceph");
-    recordInputs(cluster, { "data-copies": hasTree || !mayUseCeph || cluster.platform === "harvester" });
+    recordMissingCheckInputs(cluster, {
+      "data-copies": hasTree || !mayUseCeph || cluster.platform === "harvester",
+    });
     // A stretched cluster is skipped, because Ceph's availability then depends on the sites, which the
     // imported scenario already models.
     if (ceph.length === 0 || cluster.stretched !== undefined || cluster.vms.length === 0) continue;

@@ -13,7 +13,7 @@ import {
   type Level,
 } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
-import { shareLevels } from "./places.ts";
+import { fillSharedLocations } from "./places.ts";
 import { usesVsan } from "./witnesses.ts";
 
 interface VsanFaultDomain {
@@ -36,7 +36,10 @@ export function joinFaultDomains(inventory: Inventory): Set<Level> {
   const domains = inventory.clusters.flatMap((cluster) => faultDomainsOf(inventory, cluster));
   for (const domain of domains)
     if (domain.cluster.witness || domain.hosts.every(({ place }) => place.rack === undefined))
-      shareLevels(domain.hosts, domain.hosts.some(({ place }) => place.rack) ? ["zone", "site"] : ABOVE_RACK);
+      fillSharedLocations(
+        domain.hosts,
+        domain.hosts.some(({ place }) => place.rack) ? ["zone", "site"] : ABOVE_RACK,
+      );
   separateNamesakes(domains);
   const located = new Set<VsanFaultDomain>();
   for (const domain of domains)

@@ -19,7 +19,7 @@ const VCPUS_PER_CORE = 4;
 const CONTROLLERS = 3;
 
 /** Removes the clusters that have no hosts, and gives every host and VM a size. */
-export function fillGaps(inventory: Inventory): void {
+export function fillMissingSizes(inventory: Inventory): void {
   const { clusters } = inventory;
   for (const cluster of clusters.filter(({ hosts }) => hosts.length === 0)) {
     clusters.splice(clusters.indexOf(cluster), 1);

@@ -48,7 +48,7 @@ export function joinPlaces(inventory: Inventory): InventoryHost[] {
   for (const level of INVENTORY_LEVELS.toReversed())
     for (const [name, same] of grouped([...placeByHost.keys()], ({ place }) => place[level]?.toLowerCase()))
       if (name !== undefined)
-        shareLevels(same, [...INVENTORY_LEVELS.slice(0, INVENTORY_LEVELS.indexOf(level)), "zone"]);
+        fillSharedLocations(same, [...INVENTORY_LEVELS.slice(0, INVENTORY_LEVELS.indexOf(level)), "zone"]);
   addNote(inventory, "ambiguous-location-hosts", ambiguous);
   const omitted = hosts.filter((host) => !placeByHost.has(host));
   addNote(inventory, "hosts-without-locations", omitted, {
@@ -106,7 +106,7 @@ function mergePlaces(earlier: Place, later: Place): Place {
  * value. The hosts must be known to be together, as in one rack. This is needed because a spreadsheet with
  * merged cells gives the room for only one host.
  */
-export function shareLevels(hosts: readonly InventoryHost[], levels: readonly Level[]): void {
+export function fillSharedLocations(hosts: readonly InventoryHost[], levels: readonly Level[]): void {
   for (const level of levels) {
     const names = hosts.flatMap(({ place }) => place[level] ?? []);
     if (new Set(names.map((name) => name.toLowerCase())).size !== 1) continue;

@@ -1,10 +1,10 @@
 /** Records the real sizes that decide whether a VM is too large for a host. */
-import { lackRefusal } from "../../catalog/checks/refusal.ts";
+import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
 import { type HostSize, minimumHostOf, sizeRefusal } from "../../model/host-size.ts";
 import type { Inventory, InventoryCluster, InventoryHost, Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
-import { addFact, limitHosts, recordInputs } from "../restrictions.ts";
+import { addVmRestriction, limitHosts, recordMissingCheckInputs } from "../restrictions.ts";
 
 /** The platforms whose exports count each hardware thread as a core. */
 const COUNTS_THREADS = ["openstack", "proxmox"];
@@ -15,7 +15,7 @@ const THREADS_PER_CORE_MAX = 2;
  * Sets the `size` of each host and the `minimumHost` of each VM. Call it before missing sizes are filled in,
  * because an assumed size must not exclude a host.
  */
-export function recordWidths(cluster: InventoryCluster, inventory: Inventory): void {
+export function recordHostSizeLimits(cluster: InventoryCluster, inventory: Inventory): void {
   const { placement } = platformDefaultsOf(cluster.platform).policies;
   if (!placement.needsHostThreads) return;
   for (const host of cluster.hosts) host.size = sizeRangeOf(host, cluster.platform);
@@ -34,7 +34,7 @@ export function recordWidths(cluster: InventoryCluster, inventory: Inventory): v
     if (sizes.some(({ least, most }) => sizeRefusal(least, minimum) && !sizeRefusal(most, minimum)))
       undecided.push(vm);
     if (isTooSmall(vm.host, minimum))
-      addFact(
+      addVmRestriction(
         vm,
         "width",
         "doubt",
@@ -42,7 +42,7 @@ export function recordWidths(cluster: InventoryCluster, inventory: Inventory): v
       );
     else if (!inventory.keepsLiveState) confineToLargeHosts(cluster, vm, minimum);
   }
-  recordInputs(cluster, { width: undecided.length === 0 });
+  recordMissingCheckInputs(cluster, { width: undecided.length === 0 });
   // The note is needed only if the hosts differ in size. The imported scenario caps a VM at the cores of the
   // largest host, so equal hosts always accept it.
   const isUnequal = sizes.some(({ least }) => least.threads > smallest.threads);
@@ -69,7 +69,7 @@ function isTooSmall(host: InventoryHost | undefined, minimum: HostSize): boolean
 function confineToLargeHosts(cluster: InventoryCluster, vm: Vm, minimum: HostSize): void {
   limitHosts(cluster, vm, {
     check: cluster.hosts.some((host) => isTooSmall(host, { ...minimum, memory: 0 })) ? "width" : "capacity",
-    refusal: lackRefusal("the size of the VM"),
+    refusal: refusalForLackOf("the size of the VM"),
     key: JSON.stringify(minimum),
     accepts: (host) => !isTooSmall(host, minimum),
   });

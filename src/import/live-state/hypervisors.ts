@@ -15,7 +15,7 @@ import { addRules } from "./rules.ts";
 import { addStoppedServers } from "./stopped-servers.ts";
 import { addDatastoreReplicas } from "./storage.ts";
 import { addVms } from "./vms.ts";
-import { addWidths } from "./widths.ts";
+import { addHostSizeLimits } from "./widths.ts";
 
 export function addHypervisors(draft: SiteDraft, written: WrittenCluster, names: EstateNames): ClusterDraft {
   const { name, source } = written;
@@ -31,7 +31,7 @@ export function addHypervisors(draft: SiteDraft, written: WrittenCluster, names:
   };
   addHosts(draft, cluster, names);
   addVms(draft, cluster);
-  addWidths(draft, cluster);
+  addHostSizeLimits(draft, cluster);
   addRules(draft, cluster);
   addClusterFacts(draft, cluster);
   addControlPlaneAssumptions(draft, cluster);

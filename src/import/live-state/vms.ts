@@ -1,10 +1,10 @@
 /** Puts the VMs of one cluster on their hosts, and records what restricts their migration and restart. */
 import type { SiteInstance } from "../../analysis/whatif/site.ts";
-import { stateRefusal } from "../../catalog/checks/refusal.ts";
+import { refusalForState } from "../../catalog/checks/refusal.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { HostLimit, Vm } from "../inventory.ts";
-import { factOf, limitHosts } from "../restrictions.ts";
+import { findVmRestriction, limitHosts } from "../restrictions.ts";
 import type { VmFact } from "../vm-fact.ts";
 import type { ClusterDraft, SiteDraft } from "./draft.ts";
 
@@ -35,10 +35,10 @@ function addVm(draft: SiteDraft, { source, hosts }: ClusterDraft, vm: Vm, instan
   const { group } = instances[instance];
   const name = vm.namespace ? `${vm.namespace}/${vm.name}` : vm.name;
   const [blocks, restarts, notRestarted] = (["blocks", "restarts", "not restarted"] as const).map((effect) =>
-    factOf(vm, effect),
+    findVmRestriction(vm, effect),
   );
-  const stops = blocks ? undefined : factOf(vm, "stops");
-  const immovable = blocks ?? factOf(vm, "immovable") ?? obstacleInEstate(groups[group]);
+  const stops = blocks ? undefined : findVmRestriction(vm, "stops");
+  const immovable = blocks ?? findVmRestriction(vm, "immovable") ?? obstacleInEstate(groups[group]);
   groups[group] = {
     ...groups[group],
     migratable: immovable === undefined,
@@ -51,7 +51,7 @@ function addVm(draft: SiteDraft, { source, hosts }: ClusterDraft, vm: Vm, instan
     restarts,
     stops,
     notRestarted,
-    erases: factOf(vm, "erases"),
+    erases: findVmRestriction(vm, "erases"),
     isAgent: vm.isAgent,
     whyManual: isMigrated ? (source.whyManual ?? vm.whyManual) : undefined,
   };
@@ -92,7 +92,7 @@ function limitToZones({ source }: ClusterDraft): void {
     if (!zones.has(zone) || isPinnedToZone === false) continue;
     limitHosts(source, vm, {
       check: "zones",
-      refusal: stateRefusal(`outside its zone ${zone}`),
+      refusal: refusalForState(`outside its zone ${zone}`),
       key: String(isPinnedToZone),
       sparesRunningVms: true,
       accepts: ({ place }) => place.zone === zone || (isPinnedToZone ? false : undefined),

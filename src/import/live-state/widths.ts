@@ -5,7 +5,10 @@
 import type { LiveSite } from "../../analysis/whatif/site.ts";
 import type { ClusterDraft, SiteDraft } from "./draft.ts";
 
-export function addWidths({ model, assumptions }: SiteDraft, { hosts, instances }: ClusterDraft): void {
+export function addHostSizeLimits(
+  { model, assumptions }: SiteDraft,
+  { hosts, instances }: ClusterDraft,
+): void {
   for (const [{ minimumHost }, instance] of instances) {
     const { group } = model.instances[instance];
     if (minimumHost !== undefined) model.groups[group] = { ...model.groups[group], minimumHost };

@@ -7,7 +7,7 @@ import { CHECK_TABLES } from "../../catalog/checks/index.ts";
 import { joined } from "../../text/format/joined.ts";
 import type { HostLimit, InventoryHost, Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
-import { factOf } from "../restrictions.ts";
+import { findVmRestriction } from "../restrictions.ts";
 import type { ClassifiedVm } from "./classified-vm.ts";
 import type { ClusterWriteContext } from "./context.ts";
 import type { Zones } from "./placement.ts";
@@ -49,7 +49,7 @@ export function compatibleHostFinder(
  * immovable. If none of the `compatible` hosts satisfies the VM's rule or zone, that rule or zone is kept
  * unchanged.
  */
-export function withLimits(
+export function withVmRestrictions(
   member: ClassifiedVm,
   compatible: readonly InventoryHost[] | undefined,
   zones: Zones,
@@ -60,7 +60,7 @@ export function withLimits(
   return {
     ...member,
     compatible: isNarrower ? both : undefined,
-    settings: factOf(vm, "immovable") ? { ...settings, ...immovableSettingsOf(vm) } : settings,
+    settings: findVmRestriction(vm, "immovable") ? { ...settings, ...immovableSettingsOf(vm) } : settings,
   };
 }
 
@@ -69,7 +69,7 @@ export function withLimits(
  * `eviction: migrate`, or the platform could restart it instead.
  */
 function immovableSettingsOf(vm: Vm): Vm["settings"] {
-  return { migration: "none", ...(factOf(vm, "blocks") && { eviction: "migrate" }) };
+  return { migration: "none", ...(findVmRestriction(vm, "blocks") && { eviction: "migrate" }) };
 }
 
 export function noteCpuRestrictedVms(context: ClusterWriteContext, members: readonly ClassifiedVm[]): void {

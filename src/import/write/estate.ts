@@ -25,7 +25,7 @@ import { exportedLines } from "./exported.ts";
 import { gapLines } from "./gaps.ts";
 import { yamlCommentLines, yamlEntryLines } from "./lines.ts";
 import { type MissingDomains, missingDomainsIn, missingNotes } from "./missing.ts";
-import { EstateNames, sortByName, stemOf } from "./names.ts";
+import { EstateNames, groupNameOf, sortByName } from "./names.ts";
 import type { WrittenService } from "./pod-services.ts";
 import { realNamesOf } from "./real-names.ts";
 import { type ProposedService, proposedServices } from "./services.ts";
@@ -205,7 +205,9 @@ function nameMachines(
   }
   const nodeVms = clusters.flatMap(({ vms }) => sortByName(vms.filter(runsPods), ({ name }) => name));
   for (const vm of nodeVms) names.keep(vm, "node", vm.node?.object.name ?? vm.name);
-  return new Set([...hosts.filter(runsPods), ...nodeVms].flatMap((node) => stemOf(names.of(node)) ?? []));
+  return new Set(
+    [...hosts.filter(runsPods), ...nodeVms].flatMap((node) => groupNameOf(names.of(node)) ?? []),
+  );
 }
 
 /**

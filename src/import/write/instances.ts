@@ -18,7 +18,7 @@ import {
   noteCpuRestrictedVms,
   restrictedGroupLabelOf,
   whyRestricted,
-  withLimits,
+  withVmRestrictions,
 } from "./compatibility.ts";
 import type { ClusterWriteContext, WrittenGroup } from "./context.ts";
 import { type HostGroup, type Size, shrinkToFitHost } from "./hosts.ts";
@@ -70,7 +70,7 @@ export function instanceGroups(
     );
   const zones = zonesOf(context, open);
   const compatibleWith = compatibleHostFinder(open);
-  const members = classified.map((member) => withLimits(member, compatibleWith(member.vm), zones));
+  const members = classified.map((member) => withVmRestrictions(member, compatibleWith(member.vm), zones));
   noteCpuRestrictedVms(context, members);
   const keyed = grouped(members, (member) => keyOf(context, member, zones));
   // Large VMs are placed first, because small ones fit anywhere.

@@ -116,7 +116,7 @@ export class EstateNames {
 }
 
 /** Returns the group that a numbered name would be a member of, such as `web` for web-2. */
-export function stemOf(name: string): string | undefined {
+export function groupNameOf(name: string): string | undefined {
   return /^(.+)-\d+$/.exec(name)?.[1];
 }
 

@@ -15,7 +15,7 @@ const RESOURCES = ["cpu", "memory"] as const;
  * Returns the `workloads` that can run on the nodes of `groups`, with their requests reduced where necessary
  * to fit on a node. It adds a note on each workload that it excludes or changes.
  */
-export function fittedWorkloads(
+export function fitWorkloadsToNodes(
   context: KubernetesWriteContext,
   workloads: readonly InventoryWorkload[],
   groups: readonly NodeGroup[],

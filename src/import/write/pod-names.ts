@@ -4,7 +4,7 @@ import { normalizeName } from "../../scenario/compile/names.ts";
 import { sharedTagName } from "../../scenario/load/imported-names.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { InventoryWorkload } from "../applications.ts";
-import { type EstateNames, stemOf } from "./names.ts";
+import { type EstateNames, groupNameOf } from "./names.ts";
 import type { NodeGroup } from "./nodes.ts";
 
 export class PodNames {
@@ -18,7 +18,7 @@ export class PodNames {
   constructor(names: EstateNames, groups: readonly NodeGroup[]) {
     this.#names = names;
     const nodes = groups.flatMap((group) => [...group.nodes.values()]);
-    const stems = nodes.flatMap((name) => stemOf(name) ?? []);
+    const stems = nodes.flatMap((name) => groupNameOf(name) ?? []);
     this.#taken = new Set(
       ["none", "constructor", ...groups.map(({ name }) => name), ...nodes, ...stems].map(normalizeName),
     );
@@ -49,7 +49,7 @@ export class PodNames {
     // In a scenario, redis-1 denotes the first replica of the workload redis, if there is one.
     const all = new Set(chosen.values());
     for (const [id, name] of chosen) {
-      const stem = stemOf(name) ?? "";
+      const stem = groupNameOf(name) ?? "";
       taken.add(stem);
       if (all.has(stem)) chosen.set(id, name.replace(/-(\d+)$/, "_$1"));
     }

@@ -14,7 +14,7 @@ import { forDisplay } from "../files/table.ts";
 import { addNote } from "../notes/add.ts";
 import type { KubernetesWriteContext } from "./context.ts";
 import { scalarOrList, yamlEntryLines } from "./lines.ts";
-import { sortByName, stemOf } from "./names.ts";
+import { groupNameOf, sortByName } from "./names.ts";
 import type { PodNames } from "./pod-names.ts";
 
 export interface WrittenService {
@@ -58,7 +58,7 @@ export class PodServices {
     for (const { id, name } of first) {
       // A service can be named `worker` even if nodes such as worker-1 prevent its workload's group from
       // having that name.
-      const isOwn = !names.isAnonymous && !stemOf(name) && namesakes.get(name)?.length === 1;
+      const isOwn = !names.isAnonymous && !groupNameOf(name) && namesakes.get(name)?.length === 1;
       const wanted = prefix + (isOwn ? names.verbatim("workload", name) : pods.of([id]));
       this.#names.set(
         ofWorkload.get(id) as InventoryService,

@@ -22,7 +22,7 @@ export function stretchedStorage(context: StretchContext, cluster: InventoryClus
     witness,
     storage === "ceph" ? "Ceph tiebreaker" : "assumed witness",
   );
-  linkHalves(context, cluster, cluster.stretched);
+  addStretchedClusterLinks(context, cluster, cluster.stretched);
   if (storage === "ceph") {
     addNote(context, "stretched-ceph", [cluster]);
     return { ceph: { copies: 4, apart: level, witness: witnessName } };
@@ -75,7 +75,7 @@ export function corosyncWithQuorumDevice(context: ClusterWriteContext): [string,
 }
 
 /** Adds the links between the two halves of `cluster` and its witness, which must already be declared. */
-export function linkHalves(
+export function addStretchedClusterLinks(
   context: StretchContext,
   cluster: InventoryCluster,
   { halves, level, witness }: Omit<StretchedStorage, "storage">,

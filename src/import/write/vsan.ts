@@ -6,7 +6,7 @@ import { esxiRelease } from "../formats/vsphere-compatibility.ts";
 import { type Level, STRETCH_LEVELS } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { ClusterWriteContext } from "./context.ts";
-import { linkHalves, preferredSite } from "./stretched.ts";
+import { addStretchedClusterLinks, preferredSite } from "./stretched.ts";
 
 /** The kinds of location that can keep replicas apart, in order of preference. */
 const SEPARATORS: readonly Level[] = ["rack", "site", "room", "zone", "row"];
@@ -43,7 +43,7 @@ export function vsanStorage(context: ClusterWriteContext): string | RawMap {
   // The hosts of a two-node cluster are normally cabled to each other, unless they are in different sites.
   if (exact === undefined || (hosts.length === 2 && exact !== "site"))
     return { vsan: { ...layout, adaptiveQuorum } };
-  linkHalves(context, cluster, { halves: faultDomains, level: exact, witness });
+  addStretchedClusterLinks(context, cluster, { halves: faultDomains, level: exact, witness });
   const preferred = preferredSite(context, cluster, faultDomains, exact);
   return { vsan: { ...layout, preferred, adaptiveQuorum } };
 }

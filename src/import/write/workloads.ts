@@ -15,7 +15,7 @@ import { CountedResources } from "./counted-resources.ts";
 import { scalarOrList, yamlEntryLines } from "./lines.ts";
 import { mostCommon, sortByName } from "./names.ts";
 import { exactSize, type NodeGroup, nodeGroupsOf, TopologyLabels, writtenSize } from "./nodes.ts";
-import { fittedWorkloads } from "./pod-capacity.ts";
+import { fitWorkloadsToNodes } from "./pod-capacity.ts";
 import { PodNames } from "./pod-names.ts";
 import { PodServices, type WrittenService } from "./pod-services.ts";
 import { stretchedStorage } from "./stretched.ts";
@@ -50,7 +50,7 @@ export function writeKubernetes(
   const { kubernetes, names, prefix } = context;
   const groups = nodeGroupsOf(context, clusters);
   const workloads = sortByName(
-    fittedWorkloads(context, context.workloads, groups),
+    fitWorkloadsToNodes(context, context.workloads, groups),
     ({ name, namespace }) => `${namespace} ${name}`,
   );
   if (groups.length === 0) return undefined;

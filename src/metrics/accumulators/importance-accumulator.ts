@@ -1,6 +1,6 @@
 /** Accumulates the sums over replications from which the importance measures of components are estimated. */
 
-import { HALVES } from "../../statistics/uncertainty/parameter-samples.ts";
+import { SAMPLE_HALF_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { PARTS } from "../../tables/tables.ts";
 
@@ -40,7 +40,7 @@ export interface PartSums {
   criticalByHalf?: Float64Array;
 }
 
-export interface DownSums {
+export interface DowntimeSums {
   /** The number of replications in which the service was down. */
   count: number;
   down: number;
@@ -48,7 +48,7 @@ export interface DownSums {
 }
 
 export class ImportanceAccumulator {
-  readonly services: readonly DownSums[];
+  readonly services: readonly DowntimeSums[];
   readonly #parts = new Map<number, PartSums[]>();
   readonly #hasUncertainty: boolean;
 
@@ -93,8 +93,8 @@ export class ImportanceAccumulator {
           direct_s[row],
         );
         if (!this.#hasUncertainty) continue;
-        sums[service].criticalByHalf ??= new Float64Array(HALVES);
-        sums[service].criticalByHalf[columns.replication[row] % HALVES] += critical_s[row];
+        sums[service].criticalByHalf ??= new Float64Array(SAMPLE_HALF_COUNT);
+        sums[service].criticalByHalf[columns.replication[row] % SAMPLE_HALF_COUNT] += critical_s[row];
       }
     }
   }

@@ -6,7 +6,7 @@ import { timedSources } from "../../engine/rare-events/unforced-classes.ts";
 import { mean } from "../../kernel/distributions.ts";
 import type { Model } from "../../model/model.ts";
 import { Parts } from "../../model/parts.ts";
-import { partsUnder } from "../../model/structure/terms.ts";
+import { transitiveDependencies } from "../../model/structure/terms.ts";
 import type { AssumedRecovery } from "../../model/uncertainty/assumptions.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { OUTAGES } from "../../tables/tables.ts";
@@ -55,7 +55,9 @@ export class RecoverySavings {
     const known = this.#byService.get(service);
     if (known !== undefined || this.#recoveries.length === 0) return known ?? [];
     const parts = new Parts(this.#model);
-    const needed = partsUnder(this.#model, { kind: "service", index: service }).map((part) => parts.of(part));
+    const needed = transitiveDependencies(this.#model, { kind: "service", index: service }).map((part) =>
+      parts.of(part),
+    );
     const savings = this.#recoveries
       .filter((recovery) => needed.some((part) => recovery.parts.has(part)))
       .map((recovery) => ({ ...recovery, seconds: 0 }));

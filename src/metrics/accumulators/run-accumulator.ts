@@ -10,7 +10,7 @@ import {
   unfollowedEffects,
 } from "../../engine/rare-events/lasting-effects.ts";
 import type { PrescannedOutage } from "../../engine/rare-events/outage-prescan.ts";
-import { regularChances } from "../../engine/rare-events/regular-causes.ts";
+import { nonPoissonFailureChances } from "../../engine/rare-events/regular-causes.ts";
 import { type SourceClass, sourceClasses } from "../../engine/rare-events/source-classes.ts";
 import { softwareCauses } from "../../model/causes/infrastructure.ts";
 import type { Cost } from "../../model/cost.ts";
@@ -151,7 +151,7 @@ export function summarizeModel(
     ),
     lastingEffects: model.services.map(({ name }) => effects.filter(({ service }) => service === name)),
     prescanned,
-    regularChances: regularChances(model),
+    regularChances: nonPoissonFailureChances(model),
     hours: model.crews[0]?.hours,
     parts: partNames(model),
     levels: levelsOf(model),

@@ -5,7 +5,7 @@
 
 import type { LastingEffect } from "../../engine/rare-events/lasting-effects.ts";
 import type { PrescannedOutage } from "../../engine/rare-events/outage-prescan.ts";
-import { REGULAR_CHANCE } from "../../engine/rare-events/tuning.ts";
+import { POISSON_CHANCE_MAX } from "../../engine/rare-events/tuning.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { RecoveryObjective, Service } from "../../model/services.ts";
 import { blockedShare } from "../../statistics/blocking.ts";
@@ -185,7 +185,7 @@ export class ServiceAccumulator {
     for (let i = 0; i < this.limits.length; i++) {
       const seconds = weight * Math.min(duration, this.limits[i]);
       this.capped[i].all += seconds;
-      if (chance <= REGULAR_CHANCE) continue;
+      if (chance <= POISSON_CHANCE_MAX) continue;
       this.capped[i].regular += seconds;
       if (branch !== NONE) this.capped[i].forced += seconds;
     }

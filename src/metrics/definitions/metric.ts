@@ -83,14 +83,14 @@ export function estimateAll<Source, Metrics extends MetricCatalog<Source>>(
   catalog: Metrics,
   source: Source,
 ): ValuesOf<Metrics> {
-  return valuesBy(catalog, (name) => {
+  return collectMetricValues(catalog, (name) => {
     const value = catalog[name].estimate(source);
     return value && normalizeInterval(value);
   });
 }
 
 /** Returns the values of all metrics in `catalog`, looking each up by name with `find`. */
-export function valuesBy<Metrics extends MetricCatalog<never>>(
+export function collectMetricValues<Metrics extends MetricCatalog<never>>(
   catalog: Metrics,
   find: (name: string) => Interval | undefined,
 ): ValuesOf<Metrics> {
@@ -168,7 +168,7 @@ export function labeledMetrics<Metrics extends MetricCatalog<never>>(
  * Returns an object that maps each name in `families` to `valuesFor(name)`. A family is a metric with several
  * values, such as the share of downtime per root cause.
  */
-export function familiesBy<Families extends Readonly<Record<string, MetricFamily<never>>>>(
+export function collectFamilyValues<Families extends Readonly<Record<string, MetricFamily<never>>>>(
   families: Families,
   valuesFor: (name: keyof Families & string) => readonly FamilyValue[],
 ): FamilyValuesOf<Families> {

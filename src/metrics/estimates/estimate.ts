@@ -1,6 +1,6 @@
 /** Computes all estimates of a run from its accumulated replications. */
 
-import { withRecord } from "../../compat/api/records.ts";
+import { attachRawData } from "../../compat/api/records.ts";
 import { objectivesIn, type ServiceObjectives } from "../../model/services.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { countNonZero } from "../../statistics/pilot.ts";
@@ -8,7 +8,7 @@ import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertain
 import type { ModelSummary, RunAccumulator } from "../accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
 import { DOWNTIME_COST, ITEM_TOTALS } from "../definitions/cost.ts";
-import { estimateAll, familiesBy, normalizeInterval } from "../definitions/metric.ts";
+import { collectFamilyValues, estimateAll, normalizeInterval } from "../definitions/metric.ts";
 import { PLATFORM_METRICS } from "../definitions/platform.ts";
 import { RULE_METRICS } from "../definitions/rule.ts";
 import { estimateAssumptions } from "../definitions/service/assumptions.ts";
@@ -33,7 +33,7 @@ export function estimate(accumulator: RunAccumulator, confidence: number): Estim
     return { services: [], sets: [], risks: [], causes: [], platform: {}, rules: [], cost: {} };
   const { model, uncertainty } = accumulator;
   const services = unavailabilitiesOf(accumulator, confidence).map((unavailability, service) =>
-    withRecord(
+    attachRawData(
       accumulator.services[service],
       serviceResult(service, accumulator, unavailability, confidence),
     ),
@@ -87,7 +87,7 @@ export function estimateService(
     ...extras,
   };
   const metrics = estimateAll(SERVICE_METRICS, source);
-  const each = familiesBy(SERVICE_FAMILIES, (family) =>
+  const each = collectFamilyValues(SERVICE_FAMILIES, (family) =>
     SERVICE_FAMILIES[family]
       .estimate(source)
       .map(({ of, value }) => ({ of, value: normalizeInterval(value) })),
@@ -119,7 +119,7 @@ function serviceResult(
       causes: model.causes,
       uncertainty,
     }),
-    shares: familiesBy(DOWNTIME_SHARES, (family) =>
+    shares: collectFamilyValues(DOWNTIME_SHARES, (family) =>
       model.isMetricsOnly ? [] : DOWNTIME_SHARES[family].estimate(source),
     ),
     costOfDowntime: costOfDowntime(accumulator, confidence, service),

@@ -32,7 +32,7 @@ import type { RowOf } from "../../tables/table.ts";
 import { IMPORTANCE } from "../../tables/tables.ts";
 import type { Estimate } from "../../text/format/format.ts";
 import { YEAR } from "../../text/units.ts";
-import type { DownSums, PartSums } from "../accumulators/importance-accumulator.ts";
+import type { DowntimeSums, PartSums } from "../accumulators/importance-accumulator.ts";
 import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
 
 /** The importance of one component for one service: a row of importance.arrow. */
@@ -96,7 +96,7 @@ function cells<const Name extends ImportanceMeasure>(name: Name, { estimate, low
 }
 
 /** Returns the importance measure `name` of `row`, with its confidence interval. */
-export function measureOf(row: Importance, name: ImportanceMeasure): Estimate {
+export function importanceMeasureOf(row: Importance, name: ImportanceMeasure): Estimate {
   return { estimate: row[name], lower: row[`${name}_lower`], upper: row[`${name}_upper`] };
 }
 
@@ -109,7 +109,7 @@ export function downtimeSavedBy(row: Importance): Estimate {
   };
 }
 
-function criticalInDown(sums: PartSums, down: DownSums): PairSums {
+function criticalInDown(sums: PartSums, down: DowntimeSums): PairSums {
   return {
     count: down.count,
     part: sums.critical,
@@ -120,7 +120,7 @@ function criticalInDown(sums: PartSums, down: DownSums): PairSums {
   };
 }
 
-function contributingInDown(sums: PartSums, down: DownSums): PairSums {
+function contributingInDown(sums: PartSums, down: DowntimeSums): PairSums {
   return {
     count: down.count,
     part: sums.contributing,
@@ -173,7 +173,7 @@ function riskReduction(share: Interval): Interval {
  * failed.
  */
 function riskAchievement(
-  sums: PartSums & DownSums,
+  sums: PartSums & DowntimeSums,
   time: number,
   replications: number,
   confidence: number,

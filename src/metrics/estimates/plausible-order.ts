@@ -24,7 +24,7 @@ const NOISE = 2;
  * Returns whether the plausible range of a difference excludes 0, given the `chance` that the difference
  * keeps its sign.
  */
-export function orderHolds(chance: number, confidence: number): boolean {
+export function isOrderRobust(chance: number, confidence: number): boolean {
   return chance >= (1 + confidence) / 2;
 }
 

@@ -42,7 +42,7 @@ export function isSloCloseCall(service: ServiceEstimates, slo: Threshold): boole
  * Returns whether an SLO is met or missed so narrowly that errors in the assumed values could reverse the
  * verdict.
  */
-export function isReversible(service: ServiceEstimates, slo: Threshold): boolean {
+export function isVerdictReversible(service: ServiceEstimates, slo: Threshold): boolean {
   return slo.verdict !== "undecided" && isSloCloseCall(service, slo);
 }
 
@@ -51,7 +51,7 @@ export function hasReversibleVerdict(service: ServiceEstimates): boolean {
   const verdict = overallVerdict(service.thresholds);
   const reversible = service.thresholds
     .filter((slo) => slo.verdict === verdict)
-    .map((slo) => isReversible(service, slo));
+    .map((slo) => isVerdictReversible(service, slo));
   return verdict === "missed" ? reversible.every(Boolean) : reversible.some(Boolean);
 }
 

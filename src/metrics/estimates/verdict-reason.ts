@@ -4,7 +4,7 @@ import { isQualified } from "../../statistics/qualifiers.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { isWidenedForLastingEffects } from "../definitions/service/lasting-margins.ts";
 import { REPLICATIONS_TO_DECIDE_MIN } from "../definitions/service/objective.ts";
-import { isFromUnforced } from "../definitions/service/pooling.ts";
+import { isFromUnforcedYears } from "../definitions/service/pooling.ts";
 import type { Threshold } from "../definitions/service/thresholds.ts";
 import type { ServiceEstimates } from "./result.ts";
 
@@ -56,7 +56,7 @@ export function verdictReason(service: ServiceEstimates, threshold: Threshold): 
     const clause = `the ${interval} includes the target, mostly owing to parameter uncertainty`;
     return { label: "uncertain parameters", clause };
   }
-  if (isFromUnforced(reached)) {
+  if (isFromUnforcedYears(reached)) {
     const clause = `only unforced years can decide it, and their ${interval} includes the target; --method plain simulates more of them`;
     return { label: "too few replications", clause };
   }

@@ -8,7 +8,7 @@ import type { Stage } from "../changes.ts";
 import { isSoftwareDomain } from "../domains.ts";
 import type { FailureProcess } from "../failures.ts";
 import type { Model } from "../model.ts";
-import { engineCause } from "../parts.ts";
+import { builtInCauseIndex } from "../parts.ts";
 
 const NEVER = fixed(Number.POSITIVE_INFINITY);
 
@@ -39,7 +39,7 @@ export function softwareCauses(model: Model): number[] {
   const hasRollouts = changes.some(({ stages }) => stages.some(isSoftwareStage));
   return [
     ...new Set(sources.map(({ cause }) => cause)),
-    ...(hasRollouts ? [engineCause(model, "rollout")] : []),
+    ...(hasRollouts ? [builtInCauseIndex(model, "rollout")] : []),
   ];
 }
 

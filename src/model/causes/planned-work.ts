@@ -1,6 +1,6 @@
 /** Identifies the root causes whose downtime is planned, or at least occurs at times that are fixed. */
 import type { Model } from "../model.ts";
-import { engineCause } from "../parts.ts";
+import { builtInCauseIndex } from "../parts.ts";
 
 /** The built-in root causes of the intended downtime of planned changes and scripted maintenance. */
 export const PLANNED_CAUSES = ["maintenance", "rollout"] as const;
@@ -15,7 +15,7 @@ export function plannedCauses(model: Model): number[] {
       (event) => event.cause === cause && event.action?.kind !== "drain" && event.maintenance.length === 0,
     );
   return [
-    ...PLANNED_CAUSES.map((cause) => engineCause(model, cause)),
+    ...PLANNED_CAUSES.map((cause) => builtInCauseIndex(model, cause)),
     ...model.script.flatMap(({ action, cause }) =>
       action?.kind === "drain" && !isFailure(cause) ? cause : [],
     ),

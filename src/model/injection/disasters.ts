@@ -3,7 +3,7 @@
 import type { FailureProcess } from "../failures.ts";
 import type { Model } from "../model.ts";
 import type { Part } from "../services.ts";
-import { SITE_LINK, siteAround } from "../sites.ts";
+import { enclosingSite, SITE_LINK } from "../sites.ts";
 import { domainsInUse, withoutOtherFailures } from "./contingency.ts";
 import type { DisasterKind } from "./disaster-cases.ts";
 import { InjectionBuilder } from "./injection-builder.ts";
@@ -79,7 +79,7 @@ function asPart(index: number): Part {
 function witnessesOf(model: Model): Part[] {
   const { domains, hosts, stores, quorums } = model;
   const isHostless = ({ kind, index }: Part): boolean =>
-    kind === "domain" && hosts.every(({ requirements }) => siteAround(domains, requirements, [index]) < 0);
+    kind === "domain" && hosts.every(({ requirements }) => enclosingSite(domains, requirements, [index]) < 0);
   const voters = stores.flatMap((store): Part[] => {
     if (store.kind === "external") return [];
     const witness = store.arbitration?.witness ?? (store.kind === "replicated" ? store.witnessAt : undefined);

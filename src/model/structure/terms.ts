@@ -27,7 +27,7 @@ export function partsOfTerms(model: Structure, part: Part): Part[] {
  * Returns `root` and every component that its terms list, directly or indirectly. Each appears once, in
  * breadth-first order.
  */
-export function partsUnder(model: Structure, root: Part): Part[] {
+export function transitiveDependencies(model: Structure, root: Part): Part[] {
   const found = new Map([[`${root.kind} ${root.index}`, root]]);
   for (const outer of found.values())
     for (const part of partsOfTerms(model, outer)) found.set(`${part.kind} ${part.index}`, part);
@@ -52,7 +52,7 @@ export function availabilityTest(
 }
 
 /** Returns the requirements of a host or domain whose loss stops running instances. */
-export function vitalTerms(requirements: readonly Requirement[]): Term[] {
+export function requirementsOfRunningInstances(requirements: readonly Requirement[]): Term[] {
   return requirements
     .filter(({ effect }) => !["isolate", "slow", "unmanage", "stop-handler"].includes(effect))
     .map(({ need, domains }) => ({ need, parts: domains.map((index) => ({ kind: "domain", index })) }));

@@ -2,7 +2,7 @@
 import type { ScaleContinuousNumeric } from "d3-scale";
 import { widthOf } from "../svg/text.ts";
 import { type Canvas, horizontal, SMALL, vertical } from "./drawing.ts";
-import { drawCentered, drawLabel, QUIET } from "./labels.ts";
+import { drawCentered, drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
 
 /** A mapping from data values to pixel positions. */
 export type AxisScale = ScaleContinuousNumeric<number, number>;
@@ -29,9 +29,9 @@ export function drawXAxis(axis: XAxis, top: number, bottom: number, { width, isN
   return [
     ...ticks.map((value) => vertical(scale(value), top, bottom, GRID)),
     ...ticks.map((value) =>
-      drawCentered({ ...QUIET, text: format(value), x: scale(value), y: bottom + 13 }, width),
+      drawCentered({ ...SECONDARY_TEXT_STYLE, text: format(value), x: scale(value), y: bottom + 13 }, width),
     ),
-    drawLabel({ ...QUIET, text: label, x: left, y: bottom + 34, maxWidth: width - left }),
+    drawLabel({ ...SECONDARY_TEXT_STYLE, text: label, x: left, y: bottom + 34, maxWidth: width - left }),
   ];
 }
 
@@ -52,7 +52,13 @@ export function yAxisWidth({ ticks, format }: YAxis): number {
 export function drawYAxis({ scale, ticks, format }: YAxis, left: number, right: number): string[] {
   return ticks.flatMap((value) => [
     horizontal(left, right, scale(value), GRID),
-    drawLabel({ ...QUIET, text: format(value), x: left - Y_LABEL_GAP, y: scale(value), anchor: "end" }),
+    drawLabel({
+      ...SECONDARY_TEXT_STYLE,
+      text: format(value),
+      x: left - Y_LABEL_GAP,
+      y: scale(value),
+      anchor: "end",
+    }),
   ]);
 }
 

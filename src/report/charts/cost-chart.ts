@@ -5,14 +5,14 @@ import { AXIS_HEIGHT, drawXAxis, drawYAxis, type XAxis, yAxisWidth } from "./axi
 import type { ChartText } from "./chart.ts";
 import {
   type Canvas,
-  MARK as DASHED,
+  REFERENCE_LINE_STYLE as DASHED,
   type Drawing,
   drawChart,
   HEADING,
   horizontal,
   vertical,
 } from "./drawing.ts";
-import { drawLabel, QUIET } from "./labels.ts";
+import { drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
 import { durationTicks, formatTime } from "./ticks.ts";
 
 export interface CostPoint {
@@ -57,7 +57,7 @@ const LIMIT_RATIO_MAX = 10;
 const CLEARANCE = 26;
 
 /** The space reserved for a point's mark if the mark is a name, in pixels. */
-const MARK = { width: 90, height: 15 };
+const REFERENCE_LINE_STYLE = { width: 90, height: 15 };
 
 /**
  * Draws the scatter plot of downtime against cost, or returns undefined if there are fewer than two points.
@@ -108,19 +108,19 @@ function drawOn(
   const downward = hasNames ? [...places.keys()].sort((a, b) => rows[a] - rows[b]) : [];
   for (const [n, i] of downward.entries())
     for (const above of downward.slice(0, n))
-      if (Math.abs(places[above][0] - places[i][0]) < MARK.width)
-        rows[i] = Math.max(rows[i], rows[above] + MARK.height);
+      if (Math.abs(places[above][0] - places[i][0]) < REFERENCE_LINE_STYLE.width)
+        rows[i] = Math.max(rows[i], rows[above] + REFERENCE_LINE_STYLE.height);
   const path = places.filter((_, i) => points[i].isOnPath).map((place) => place.map(rounded).join());
   return {
     height: bottom + AXIS_HEIGHT,
     marks: [
-      drawLabel({ ...QUIET, text: "downtime per year", x: 0, y: 9 }),
+      drawLabel({ ...SECONDARY_TEXT_STYLE, text: "downtime per year", x: 0, y: 9 }),
       ...drawYAxis(yAxis, left, canvas.width),
       ...drawXAxis({ scale: x, ticks, format, label }, PLOT.top, bottom, canvas),
       hasLine ? horizontal(left, canvas.width, y(limit.at), DASHED) : "",
       limit
         ? drawLabel({
-            ...QUIET,
+            ...SECONDARY_TEXT_STYLE,
             text: limit.label,
             x: canvas.width,
             y: hasLine ? y(limit.at) - 9 : 9,

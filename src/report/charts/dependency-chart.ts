@@ -5,7 +5,7 @@
 import { element } from "../svg/xml.ts";
 import type { ChartText } from "./chart.ts";
 import { type Canvas, type Drawing, drawChart, HEADING, TEXT } from "./drawing.ts";
-import { drawLabel, QUIET } from "./labels.ts";
+import { drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
 import { SERIES_COLORS } from "./theme.ts";
 
 export interface DependencyRow {
@@ -74,6 +74,6 @@ function drawOn({ width, isNarrow }: Canvas, heading: string, rows: readonly Dep
           fill: "var(--bar)",
         }),
   ]);
-  const title = drawLabel({ text: heading, x: right, y: y(-1), anchor: "end", ...QUIET });
+  const title = drawLabel({ text: heading, x: right, y: y(-1), anchor: "end", ...SECONDARY_TEXT_STYLE });
   return { height: ROW_HEIGHT * (rows.length + 1), marks: [title, ...edges, ...nodes] };
 }

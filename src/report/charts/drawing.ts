@@ -55,7 +55,7 @@ function toSvg({ id, title, description }: ChartText, canvas: Canvas, { height, 
 export type Stroke = Readonly<Record<`stroke${string}`, string | number | undefined>>;
 
 /** The dashed style of a reference line, such as an SLO. */
-export const MARK: Stroke = { stroke: "var(--ink)", "stroke-dasharray": "4 3" };
+export const REFERENCE_LINE_STYLE: Stroke = { stroke: "var(--ink)", "stroke-dasharray": "4 3" };
 
 /** Returns an SVG element for a horizontal line from `x1` to `x2` at `y`. */
 export function horizontal(x1: number, x2: number, y: number, stroke: Stroke): string {

@@ -4,7 +4,14 @@ import { formatExactPercent } from "../../text/format/format.ts";
 import { element, escaped, rounded } from "../svg/xml.ts";
 import { AXIS_HEIGHT, type AxisScale, drawXAxis, type XAxis } from "./axis.ts";
 import type { ChartInterval, ChartText } from "./chart.ts";
-import { type Canvas, type Drawing, drawChart, horizontal, MARK, vertical } from "./drawing.ts";
+import {
+  type Canvas,
+  type Drawing,
+  drawChart,
+  horizontal,
+  REFERENCE_LINE_STYLE,
+  vertical,
+} from "./drawing.ts";
 import { drawCentered, oneLine } from "./labels.ts";
 import { layOutRows, type RowText } from "./rows.ts";
 import { durationTicks, formatTime, logTicks, ninesTicks } from "./ticks.ts";
@@ -126,7 +133,7 @@ function drawReferences(
   const first = places.find((x) => x !== undefined);
   return [
     ...places.map((x, i) =>
-      x === undefined ? "" : vertical(x, middles[i] - reach, middles[i] + reach, MARK),
+      x === undefined ? "" : vertical(x, middles[i] - reach, middles[i] + reach, REFERENCE_LINE_STYLE),
     ),
     first === undefined ? "" : drawCentered({ text: label, x: first, y: 9 }, width),
   ];

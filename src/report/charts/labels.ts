@@ -17,7 +17,7 @@ export interface Label {
 }
 
 /** The style of secondary text. */
-export const QUIET = { font: SMALL, color: "var(--quiet)" };
+export const SECONDARY_TEXT_STYLE = { font: SMALL, color: "var(--quiet)" };
 
 /** Returns an SVG text element, or an empty string if the label is empty or no character fits. */
 export function drawLabel(label: Label): string {

@@ -1,7 +1,7 @@
 /** Draws the legend above a chart, with a swatch and a name for each series, on as few lines as fit. */
 import { type Font, widthOf, wrapped } from "../svg/text.ts";
 import { SMALL, TEXT } from "./drawing.ts";
-import { drawLabel, oneLine, QUIET } from "./labels.ts";
+import { drawLabel, oneLine, SECONDARY_TEXT_STYLE } from "./labels.ts";
 
 export interface LegendEntry {
   readonly label: string;
@@ -42,11 +42,11 @@ export function drawLegend(entries: readonly LegendEntry[], width: number): Char
     const from = x + sampleWidth;
     marks.push(sample?.(x, y) ?? "", drawLabel({ text: label, x: from, y, maxWidth: width - from }));
     if (x + needed <= width) {
-      marks.push(drawLabel({ ...QUIET, text: detail, x: from + labelWidth, y }));
+      marks.push(drawLabel({ ...SECONDARY_TEXT_STYLE, text: detail, x: from + labelWidth, y }));
     } else if (detailWidth > 0) {
       for (const [i, text] of wrapped(oneLine(detail), width - from, SMALL).entries()) {
         if (i > 0 || labelWidth > 0) y += DETAIL_LINE_HEIGHT;
-        marks.push(drawLabel({ ...QUIET, text, x: from, y }));
+        marks.push(drawLabel({ ...SECONDARY_TEXT_STYLE, text, x: from, y }));
       }
     }
     x += needed + ENTRY_GAP;

@@ -1,7 +1,7 @@
 /** Lays out the rows of a chart with their labels, values and group headings. Sizes are in pixels. */
 import { type Font, widthOf } from "../svg/text.ts";
 import { type Canvas, HEADING, SMALL, TEXT } from "./drawing.ts";
-import { drawLabel, oneLine, QUIET } from "./labels.ts";
+import { drawLabel, oneLine, SECONDARY_TEXT_STYLE } from "./labels.ts";
 
 /** The text of a chart row. Text that does not fit is shortened in the middle. */
 export interface RowText {
@@ -96,7 +96,7 @@ function textBeside(rows: readonly RowText[], { width }: Canvas): RowColumns {
     drawText: ({ label, value = "", detail = "" }, y) => [
       drawLabel({ text: label, x: 0, y, maxWidth: labels }),
       drawLabel({ text: value, x: valuesFrom, y, font: VALUE, maxWidth: values }),
-      drawLabel({ ...QUIET, text: detail, x: detailsFrom, y, maxWidth: details }),
+      drawLabel({ ...SECONDARY_TEXT_STYLE, text: detail, x: detailsFrom, y, maxWidth: details }),
     ],
   };
 }

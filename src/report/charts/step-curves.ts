@@ -4,8 +4,16 @@ import { area, curveStepAfter, line } from "d3-shape";
 import { element } from "../svg/xml.ts";
 import { AXIS_HEIGHT, type AxisScale, drawXAxis, drawYAxis, yAxisWidth } from "./axis.ts";
 import type { ChartText, StepCurve, StepPoint } from "./chart.ts";
-import { type Canvas, type Drawing, drawChart, horizontal, MARK, type Stroke, vertical } from "./drawing.ts";
-import { drawCentered, drawLabel, QUIET } from "./labels.ts";
+import {
+  type Canvas,
+  type Drawing,
+  drawChart,
+  horizontal,
+  REFERENCE_LINE_STYLE,
+  type Stroke,
+  vertical,
+} from "./drawing.ts";
+import { drawCentered, drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
 import { drawLegend, SAMPLE_WIDTH } from "./legend.ts";
 import { SERIES_COLORS } from "./theme.ts";
 import { formatShareTick, formatTime, logTicks, roundSpan } from "./ticks.ts";
@@ -66,7 +74,7 @@ function drawOn(
   return {
     height: bottom + AXIS_HEIGHT,
     marks: [
-      drawLabel({ ...QUIET, text: shares, x: 0, y: sharesAt, maxWidth: width }),
+      drawLabel({ ...SECONDARY_TEXT_STYLE, text: shares, x: 0, y: sharesAt, maxWidth: width }),
       ...drawYAxis(yAxis, left, width - RIGHT),
       ...drawXAxis({ label, scale: x, ticks: logTicks, format: formatTime }, top, bottom, canvas),
       ...curves.flatMap(({ points }, i) => drawCurve(points, i, x, y)),
@@ -128,5 +136,5 @@ function drawMark(
   x: number,
   { y, bottom, width }: { y: number; bottom: number; width: number },
 ): string[] {
-  return [vertical(x, y + 9, bottom, MARK), drawCentered({ text: label, x, y }, width)];
+  return [vertical(x, y + 9, bottom, REFERENCE_LINE_STYLE), drawCentered({ text: label, x, y }, width)];
 }

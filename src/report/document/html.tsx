@@ -2,7 +2,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { renderToString } from "preact-render-to-string";
 import { version } from "../../version.ts";
-import { policyHash, readBundle } from "../bundles.ts";
+import { contentSecurityHash, readBundle } from "../bundles.ts";
 import { THEME } from "../charts/theme.ts";
 import { toValidXml } from "../svg/xml.ts";
 import {
@@ -38,7 +38,7 @@ export function renderHtml({ title, blocks }: Document, kind: string): string {
   );
   const markup = renderToString(body);
   const script = new RegExp(`<table [^<>]*${LONG_TABLE}`).test(markup) ? readBundle("tables.js") : undefined;
-  const policy = script === undefined ? POLICY : `${POLICY}; script-src ${policyHash(script)}`;
+  const policy = script === undefined ? POLICY : `${POLICY}; script-src ${contentSecurityHash(script)}`;
   return toValidXml(`<!doctype html>
 <html lang="en">
 <head>

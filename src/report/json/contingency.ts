@@ -1,7 +1,7 @@
 /** The output of `quorate contingency --json`. */
 
 import type { ContingencyOutcome } from "../../analysis/contingency/contingency.ts";
-import type { SetGroup } from "../../analysis/contingency/groups.ts";
+import type { FailureSetPattern } from "../../analysis/contingency/groups.ts";
 import type { WorstCase } from "../../analysis/contingency/record.ts";
 import { manifestHead } from "../../metrics/estimates/manifest.ts";
 import { diagnosticsField } from "../../warnings/warning.ts";
@@ -9,7 +9,7 @@ import { cutSetText } from "../views/contingency.ts";
 
 export function contingencyJson(outcome: ContingencyOutcome, folder: string): Record<string, unknown> {
   const { scenario, candidates, recoveries, timing } = outcome;
-  const groupOf = (group: SetGroup<WorstCase>, time = "down_s") => ({
+  const groupOf = (group: FailureSetPattern<WorstCase>, time = "down_s") => ({
     words: cutSetText(group, candidates),
     size: group.sets[0].parts.length,
     sets: group.sets.map(({ parts, seconds, probability }) => ({

@@ -9,7 +9,7 @@ import type { PrintableRun } from "../views/run/output.ts";
 import { runJson } from "./run.ts";
 
 /** Builds the JSON of several runs. `notRun` names the scenarios that an interruption skipped. */
-export function severalJson(
+export function severalRunsJson(
   runs: readonly PrintableRun[],
   notRun: readonly string[],
 ): Record<string, unknown> {

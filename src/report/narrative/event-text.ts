@@ -4,7 +4,7 @@
  * line if they are simultaneous or form an uninterrupted series, such as a wave of restarts.
  */
 
-import type { LostBy, UnavailableBy } from "../../engine/timeline/names.ts";
+import type { LossReason, UnavailableReason } from "../../engine/timeline/names.ts";
 import {
   EVENT_TABLE,
   type EventPhrase,
@@ -208,9 +208,9 @@ function kindOf({ event, part, cause, detail }: ReplayedEvent, now: Instant): Ph
     case "effect ended":
       return `${event} ${detail as Effect}`;
     case "instance unavailable":
-      return `${event} ${detail as UnavailableBy}`;
+      return `${event} ${detail as UnavailableReason}`;
     case "instance lost":
-      return `${event} ${detail as LostBy}`;
+      return `${event} ${detail as LossReason}`;
     case "host back":
       return cause === "maintenance" ? "host back from maintenance" : event;
     case "instance running":

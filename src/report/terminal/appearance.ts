@@ -60,6 +60,6 @@ export function canRepaint(stream: Stream): boolean {
 export const CLEAR_BELOW = markTrusted("\u001b[0J");
 
 /** Returns the escape sequence that moves the cursor up `count` lines, to the start of the line. */
-export function linesUp(count: number): string {
+export function cursorUp(count: number): string {
   return markTrusted(`\r\u001b[${count}A`);
 }

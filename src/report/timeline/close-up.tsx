@@ -4,7 +4,7 @@ import { formatDuration } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import type { DownSpan, TimeSegment } from "../narrative/incident-narrative.ts";
-import { LEAD, TimeScale } from "./time-scale.ts";
+import { SLOWDOWN_LEAD_SECONDS, TimeScale } from "./time-scale.ts";
 
 /** The events, outages and faults of one simulation. `name` labels it if several are compared. */
 export interface SiteTrack extends Pick<TimeSegment, "outages" | "faults"> {
@@ -22,7 +22,7 @@ export function timeScaleOf(tracks: readonly SiteTrack[]): TimeScale {
     ...tracks.flatMap(({ events }) => events.map(({ time }) => time)),
     ...spans.filter(Number.isFinite),
   ].sort((a, b) => a - b);
-  return new TimeScale(times[0] - LEAD, times[times.length - 1] + LEAD, times);
+  return new TimeScale(times[0] - SLOWDOWN_LEAD_SECONDS, times[times.length - 1] + SLOWDOWN_LEAD_SECONDS, times);
 }
 
 interface CloseUpProps {
@@ -67,8 +67,8 @@ export function CloseUp({ scale, tracks, lanes }: CloseUpProps) {
           </span>
         ))}
         {scale.times.length > 3 && (
-          <span class="last" style={`right:${100 - at(scale.end - LEAD)}%`}>
-            +{formatDuration(scale.end - LEAD - scale.times[1])}
+          <span class="last" style={`right:${100 - at(scale.end - SLOWDOWN_LEAD_SECONDS)}%`}>
+            +{formatDuration(scale.end - SLOWDOWN_LEAD_SECONDS - scale.times[1])}
           </span>
         )}
       </div>
@@ -123,7 +123,7 @@ function ticksOf(scale: TimeScale): number[] {
   let free = 0;
   return scale.times.slice(1, -1).filter((time) => {
     const position = scale.positionOf(time);
-    if (position < free || (free > 0 && position > scale.positionOf(scale.end - LEAD) - 2 * apart))
+    if (position < free || (free > 0 && position > scale.positionOf(scale.end - SLOWDOWN_LEAD_SECONDS) - 2 * apart))
       return false;
     free = position + apart;
     return true;

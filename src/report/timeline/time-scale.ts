@@ -7,7 +7,7 @@
 const PACE = 0.55;
 
 /** After a long quiet period, playback slows down this many simulated seconds before the next event. */
-export const LEAD = 2;
+export const SLOWDOWN_LEAD_SECONDS = 2;
 const LONG_GAP = 86_400;
 
 const onScreen = (gap: number): number => PACE * Math.log10(1 + gap);
@@ -24,7 +24,7 @@ export class TimeScale {
     this.times = [from];
     for (const time of Float64Array.from([...instants, to]).sort()) {
       if (time <= this.end || time > to) continue;
-      for (const next of time - this.end > LONG_GAP ? [time - LEAD, time] : [time]) {
+      for (const next of time - this.end > LONG_GAP ? [time - SLOWDOWN_LEAD_SECONDS, time] : [time]) {
         this.#positions.push(this.length + onScreen(next - this.end));
         this.times.push(next);
       }

@@ -17,7 +17,7 @@ export const LOOK_AHEAD = 3600;
 const NAMES_MAX = 5;
 
 /** Returns a "fail" action for each component in `parts`. */
-export function faultsFor({ fullNames }: SitePlan, parts: readonly number[]): UserAction[] {
+export function failActionsFor({ fullNames }: SitePlan, parts: readonly number[]): UserAction[] {
   return parts.map((part) => ({ verb: "fail", part: fullNames[part] }));
 }
 

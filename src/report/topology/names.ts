@@ -28,7 +28,7 @@ function clusterOf(name: string): string {
 }
 
 /** Returns a distinct short code for each name, such as "K" for kubernetes-api or "T3" for tenant-3. */
-export function lettersFor(names: readonly string[]): string[] {
+export function shortCodesFor(names: readonly string[]): string[] {
   const taken = new Set<string>();
   return names.map((name, index) => {
     const number = /-0*(\d+)$/.exec(name)?.[1] ?? "";

@@ -8,7 +8,7 @@ import { nestedHostByInstance } from "../../model/structure/nesting.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { addBars } from "./bars.ts";
 import { type Box, boxesOf, splitIntoHostBundles } from "./boxes.ts";
-import { distinctLabels, lettersFor, shortNames } from "./names.ts";
+import { distinctLabels, shortCodesFor, shortNames } from "./names.ts";
 import { boxNestingOf, SITE } from "./nesting.ts";
 import { storageRolesOf } from "./storage-roles.ts";
 
@@ -46,7 +46,7 @@ const ROWS_MAX = 60;
 const TILES_MAX = 400;
 
 /** Computes the static layout of the topology picture for `model`. */
-export function planOf(model: Model): SitePlan {
+export function layOutSite(model: Model): SitePlan {
   const parts = new Parts(model);
   const nesting = boxNestingOf(model);
   const boxes = boxesOf(model, nesting);
@@ -67,7 +67,7 @@ export function planOf(model: Model): SitePlan {
       ...shortNames(fullNames.slice(parts.firstInstance, parts.firstDomain)),
       ...fullNames.slice(parts.firstDomain),
     ],
-    letters: lettersFor(model.services.map(({ name }) => name)),
+    letters: shortCodesFor(model.services.map(({ name }) => name)),
     roles: rolesOf(model, parts),
     storageRoles: storageRolesOf(model, parts),
     hostIn: nestedHostByInstance(model),

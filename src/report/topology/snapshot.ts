@@ -5,8 +5,8 @@ import type { Model } from "../../model/model.ts";
 import type { Moment } from "../../model/moment.ts";
 import type { SamplePath } from "../../runner/replay/sample-path.ts";
 import { pluralize } from "../../text/format/format.ts";
-import { type BlastRadii, blastRadiiOf, faultsFor, LOOK_AHEAD } from "./blast-radius.ts";
-import { planOf, type SitePlan, visibleParts } from "./plan.ts";
+import { type BlastRadii, blastRadiiOf, failActionsFor, LOOK_AHEAD } from "./blast-radius.ts";
+import { layOutSite, type SitePlan, visibleParts } from "./plan.ts";
 
 export interface SiteSnapshot {
   readonly plan: SitePlan;
@@ -27,10 +27,10 @@ const TRIED_MAX = 24;
  * state.
  */
 export function snapshotOf(model: Model, replication: SamplePath, time: number): SiteSnapshot {
-  const plan = planOf(model);
+  const plan = layOutSite(model);
   const recorder = new Recorder(model, replication);
   const parts = visibleParts(plan).slice(0, plan.scale === "folded" ? TRIED_MAX : undefined);
-  const blastRadii = blastRadiiOf(parts, recorder.lookAhead(time, faultsFor(plan, parts), LOOK_AHEAD));
+  const blastRadii = blastRadiiOf(parts, recorder.lookAhead(time, failActionsFor(plan, parts), LOOK_AHEAD));
   const drawnFor = isPlacementDrawn(model) ? replication.replication : undefined;
   return { plan, moment: recorder.momentAt(time), blastRadii, drawnFor };
 }

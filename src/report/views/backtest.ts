@@ -14,7 +14,7 @@ import { causeDisplayName } from "../../text/format/cause-name.ts";
 import { formatCount, formatDuration, formatExactPercent } from "../../text/format/format.ts";
 import { formatMoment } from "../../text/format/moment.ts";
 import { formatPValue } from "../../text/format/p-value.ts";
-import { formatBoundsRange, formatRoughValue, PLAIN, roughChance, TIME } from "../../text/format/rough.ts";
+import { formatBoundsRange, formatRoughValue, roughChance, TIME, UNITLESS } from "../../text/format/rough.ts";
 import {
   type Cell,
   type Document,
@@ -170,5 +170,7 @@ function pValueCell({ chance, isAlarm, expected }: TestedStatistic): Cell {
  * `0.7x..1.6x`.
  */
 function correction({ factor }: TestedStatistic): string | undefined {
-  return factor && `${formatRoughValue(factor.lower, PLAIN)}x..${formatRoughValue(factor.upper, PLAIN)}x`;
+  return (
+    factor && `${formatRoughValue(factor.lower, UNITLESS)}x..${formatRoughValue(factor.upper, UNITLESS)}x`
+  );
 }

@@ -7,7 +7,7 @@ import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import { flooredText } from "../../text/format/floored.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { formatMoment } from "../../text/format/moment.ts";
-import { formatRoughValue, PLAIN, roughChance, TIME } from "../../text/format/rough.ts";
+import { formatRoughValue, roughChance, TIME, UNITLESS } from "../../text/format/rough.ts";
 import { shellWord } from "../../text/shell-word.ts";
 import { type Document, groupedTable, numeric, quiet, table, text, warn } from "../document/document.ts";
 
@@ -41,15 +41,15 @@ export function calibrationView(
     title: `Calibration of ${scenario}, ${periodText(calibration)}`,
     blocks: [
       text(
-        `The log counts ${pluralize(outages.observed, planned.expected > 0 ? "unplanned outage" : "outage")}, where the scenario's causes give ${formatRoughValue(outages.expected, PLAIN)} on average.`,
+        `The log counts ${pluralize(outages.observed, planned.expected > 0 ? "unplanned outage" : "outage")}, where the scenario's causes give ${formatRoughValue(outages.expected, UNITLESS)} on average.`,
         plannedSentence(calibration),
       ),
       table("Site factors", rows, [
         ["site factor", ({ label }) => label],
-        [numeric("median"), ({ range }) => `${formatRoughValue(factorAt(range, 0.5), PLAIN)}x`],
+        [numeric("median"), ({ range }) => `${formatRoughValue(factorAt(range, 0.5), UNITLESS)}x`],
         [
           numeric("90 % range"),
-          ({ range }) => range.map((bound) => `${formatRoughValue(bound, PLAIN)}x`).join(" to "),
+          ({ range }) => range.map((bound) => `${formatRoughValue(bound, UNITLESS)}x`).join(" to "),
         ],
       ]),
       groupedTable(
@@ -66,7 +66,7 @@ export function calibrationView(
           ["service", ({ when }) => when],
           [
             numeric("per year", "outages"),
-            ({ outages_per_year }) => formatRoughValue(outages_per_year, PLAIN),
+            ({ outages_per_year }) => formatRoughValue(outages_per_year, UNITLESS),
           ],
           [numeric("mean", next), ({ mean_s }) => time(mean_s)],
           [numeric("median", next), ({ year }) => year && time(year.median_s)],

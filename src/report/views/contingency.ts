@@ -1,7 +1,7 @@
 /** The output of `quorate contingency`: a summary, then the minimal cut sets of each service. */
 
 import type { ContingencyOutcome } from "../../analysis/contingency/contingency.ts";
-import type { SetGroup } from "../../analysis/contingency/groups.ts";
+import type { FailureSetPattern } from "../../analysis/contingency/groups.ts";
 import type { ServiceContingencies, WorstCase } from "../../analysis/contingency/record.ts";
 import type { Candidate, CandidateKind } from "../../model/injection/contingency.ts";
 import { RECOVERIES } from "../../tables/schemas/recoveries.ts";
@@ -45,7 +45,7 @@ const NOUNS: Readonly<Record<CandidateKind, string>> = {
 
 const SIZES = ["alone (N-1)", "in pairs (N-2)", "in sets of three (N-3)"];
 
-type CutSetGroup = SetGroup<WorstCase>;
+type CutSetGroup = FailureSetPattern<WorstCase>;
 
 export function contingencyView(
   outcome: ContingencyOutcome,

@@ -3,14 +3,14 @@
  * numbered notes.
  */
 import { rangeText } from "../../catalog/sourced-default.ts";
-import type { MarkedValue } from "../../scenario/load/fixed-values.ts";
+import type { ValueWithFixedFlag } from "../../scenario/load/fixed-values.ts";
 import { type Blocks, section, table, text } from "../document/document.ts";
 
 const LEGEND =
   "Each note gives the source of a default or the meaning of a value that you set. A note is printed once, below the first table that refers to it.";
 
-export function explainView(values: readonly MarkedValue[]): Blocks {
-  const sections = new Map<string, MarkedValue[]>();
+export function explainView(values: readonly ValueWithFixedFlag[]): Blocks {
+  const sections = new Map<string, ValueWithFixedFlag[]>();
   for (const row of values) {
     const rows = sections.get(row.section);
     if (rows === undefined) sections.set(row.section, [row]);
@@ -24,10 +24,14 @@ export function explainView(values: readonly MarkedValue[]): Blocks {
  * Builds the table of values under `path`. Footnotes that no earlier table used are numbered and added to
  * `noteNumbers`.
  */
-function valuesSection(path: string, rows: readonly MarkedValue[], noteNumbers: Map<string, string>): Blocks {
+function valuesSection(
+  path: string,
+  rows: readonly ValueWithFixedFlag[],
+  noteNumbers: Map<string, string>,
+): Blocks {
   const isInternal = /\.policies(\.\w+)?$/.test(path);
   const newNotes: string[] = [];
-  const noteNumberOf = (row: MarkedValue): string | undefined => {
+  const noteNumberOf = (row: ValueWithFixedFlag): string | undefined => {
     const note = noteOf(row, isInternal);
     if (note !== "" && !noteNumbers.has(note)) {
       noteNumbers.set(note, `[${noteNumbers.size + 1}]`);
@@ -59,7 +63,7 @@ function valuesSection(path: string, rows: readonly MarkedValue[], noteNumbers: 
  * user cannot look up its meaning in the docs.
  */
 function noteOf(
-  { origin, source, range, meaning, standsFor, setWith }: MarkedValue,
+  { origin, source, range, meaning, standsFor, setWith }: ValueWithFixedFlag,
   isInternal: boolean,
 ): string {
   const label = origin === "assumption" ? "Assumption" : "Source";

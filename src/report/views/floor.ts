@@ -34,7 +34,7 @@ export function yearlyTime(downtime: Estimate, keepsDigits: boolean): Cell {
 }
 
 /** Formats a downtime per year without its interval. */
-export function briefTime(downtime: Estimate, keepsDigits = false): Cell {
+export function briefYearlyDowntime(downtime: Estimate, keepsDigits = false): Cell {
   return flooredTime(downtime, { estimate: roughEstimate(downtime, TIME), interval: "" }, keepsDigits);
 }
 
@@ -87,7 +87,7 @@ export function isBelowFloor(availability: number | undefined): boolean {
 }
 
 /** Restores the digits that the downtime floor hides, if the user passed `--full` or `--precision`. */
-export function withAskedDigits(blocks: Blocks, runs: readonly Result[], isFull = false): Blocks {
+export function withRequestedDigits(blocks: Blocks, runs: readonly Result[], isFull = false): Blocks {
   return isFull || runs.some(({ run }) => hasExplicitPrecision(run)) ? withExactCells(blocks) : blocks;
 }
 

@@ -21,14 +21,20 @@ import {
 } from "../document/document.ts";
 import { changeCell } from "./compare/change.ts";
 import { costTable } from "./compare/costs.ts";
-import { type Compared, leadingMetric, pairsIn } from "./compare/variant-pairs.ts";
-import { flooredTime, hasSloBelowDowntimeFloor, withAskedDigits } from "./floor.ts";
+import { type ComparedRuns, differencesInMetric, leadingMetric } from "./compare/variant-pairs.ts";
+import { flooredTime, hasSloBelowDowntimeFloor, withRequestedDigits } from "./floor.ts";
 import { truncated } from "./import.ts";
 import { importGapsLine, importGapsSection } from "./import-gaps.ts";
-import { briefDowntimeCell, leadingServices, nameCell, omittedServicesLine, withCi } from "./services.ts";
+import {
+  briefDowntimeCell,
+  leadingServices,
+  nameCell,
+  omittedServicesLine,
+  withConfidenceLevel,
+} from "./services.ts";
 import { verdictCell } from "./verdict.ts";
 
-interface GateResult extends Compared {
+interface GateResult extends ComparedRuns {
   readonly match: ServiceMatch;
   readonly expected_changes: readonly Difference[];
   readonly inconclusive: readonly string[];
@@ -55,7 +61,7 @@ export function gateView(request: GateRequest, result: GateResult, isFull = fals
   const [after, before] = runs.toReversed();
   const rows = leadingServices(after)
     .map((service) => {
-      const pairs = pairsIn(expected, service.name, leadingMetric(expected, service.name));
+      const pairs = differencesInMetric(expected, service.name, leadingMetric(expected, service.name));
       const size =
         pairs[0]?.verdict === "worse" || pairs[0]?.verdict === "better" ? Math.abs(pairs[0].estimate) : 0;
       const formerName = match.formerNames.get(service.name) ?? service.name;
@@ -67,7 +73,7 @@ export function gateView(request: GateRequest, result: GateResult, isFull = fals
     [numeric("before"), ({ old }) => old && briefDowntimeCell(old)],
     [numeric("after"), ({ service }) => briefDowntimeCell(service)],
     [
-      numeric(withCi("change", after.run)),
+      numeric(withConfidenceLevel("change", after.run)),
       ({ service, pairs }) => {
         const cell = changeCell(pairs, after.run.scenario.name, TIME);
         return (
@@ -90,7 +96,7 @@ export function gateView(request: GateRequest, result: GateResult, isFull = fals
   );
   return {
     title,
-    blocks: withAskedDigits(
+    blocks: withRequestedDigits(
       [
         reasons,
         remarks(request, result, most),
@@ -143,6 +149,9 @@ function lossTable(expected: readonly Difference[], { run }: Result, most: numbe
     .sort((a, b) => b.estimate - a.estimate);
   return table("Data lost per year", rows.slice(0, most), [
     ["service", ({ service }) => service],
-    [numeric(withCi("change in lost writes", run)), (row) => changeCell([row], row.variant, TIME)],
+    [
+      numeric(withConfidenceLevel("change in lost writes", run)),
+      (row) => changeCell([row], row.variant, TIME),
+    ],
   ]);
 }

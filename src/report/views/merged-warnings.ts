@@ -1,7 +1,7 @@
 /** Merges the warnings of several scenarios, so that a warning that many of them share is printed once. */
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import { statementOf, type Warning, warningLine } from "../../warnings/warning.ts";
+import { type Warning, warningGroupKey, warningLine } from "../../warnings/warning.ts";
 
 export interface WarnedScenario {
   readonly name: string;
@@ -35,7 +35,7 @@ function keyOf({ warning }: WarningOccurrence): string {
   const { code, location, figures } = warning;
   // Warnings about mistyped paths are never merged, because each path needs its own correction.
   const place = code === "mistyped-variant-path" ? location?.path : (figures.path ?? location === undefined);
-  return JSON.stringify([statementOf(warning), place]);
+  return JSON.stringify([warningGroupKey(warning), place]);
 }
 
 /**

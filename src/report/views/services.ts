@@ -25,7 +25,7 @@ import { YEAR } from "../../text/units.ts";
 import { drawIntervals } from "../charts/index.ts";
 import { type Cell, type Figure, figure, type Line, quiet } from "../document/document.ts";
 import {
-  briefTime,
+  briefYearlyDowntime,
   flooredAvailability,
   flooredTime,
   hasSloBelowDowntimeFloor,
@@ -77,7 +77,7 @@ export function omittedServicesLine(count: number, where: string): Line | undefi
 }
 
 /** Appends the confidence level to a column title: `availability (95 % CI)`. */
-export function withCi(title: string, { confidence }: Pick<RunManifest, "confidence">): string {
+export function withConfidenceLevel(title: string, { confidence }: Pick<RunManifest, "confidence">): string {
   return `${title} (${formatExactPercent(confidence).replace(" ", "\u00a0")}\u00a0CI)`;
 }
 
@@ -109,7 +109,7 @@ export function briefDowntimeCell(
 ): Cell {
   return downtime.estimate === 0
     ? downtimeCell(service, downtime)
-    : briefTime(downtime, hasSloBelowDowntimeFloor(service));
+    : briefYearlyDowntime(downtime, hasSloBelowDowntimeFloor(service));
 }
 
 /** The least degraded time per year that a summary shows, in seconds. "All metrics" lists any amount. */
@@ -207,5 +207,5 @@ export function availabilityFigure(
 export function quantileText(availability: Interval | undefined): Cell | string | undefined {
   if (availability === undefined) return undefined;
   if (availability.estimate === 1) return "none";
-  return briefTime(scaleInterval(complementInterval(availability), YEAR));
+  return briefYearlyDowntime(scaleInterval(complementInterval(availability), YEAR));
 }

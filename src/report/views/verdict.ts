@@ -6,7 +6,7 @@ import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import {
   hasReversibleVerdict,
   isOftenBreached,
-  isReversible,
+  isVerdictReversible,
 } from "../../metrics/estimates/verdict-doubts.ts";
 import { verdictReason } from "../../metrics/estimates/verdict-reason.ts";
 import type { RecoveryObjective } from "../../model/services.ts";
@@ -99,14 +99,14 @@ export function budgetCell(service: ServiceEstimates): Cell | undefined {
 }
 
 function usedCellOf({ metrics }: ServiceEstimates, slo: Threshold): Cell | undefined {
-  if (slo.estimates !== undefined) return usedCell(slo);
+  if (slo.estimates !== undefined) return budgetUsedCell(slo);
   const budget = metrics.error_budget?.estimate;
   if (slo.measure !== "downtime" || !budget) return undefined;
-  return usedCell(slo, scaleInterval(metrics.downtime_per_year, 1 / budget));
+  return budgetUsedCell(slo, scaleInterval(metrics.downtime_per_year, 1 / budget));
 }
 
 /** Formats the share `used` of an SLO's error budget, which by default is the SLO's own estimate. */
-export function usedCell({ verdict, estimates }: Threshold, used = estimates?.used): Cell | undefined {
+export function budgetUsedCell({ verdict, estimates }: Threshold, used = estimates?.used): Cell | undefined {
   return used && { ...percentCell(used), tone: VERDICTS[verdict].tone, bar: used.estimate };
 }
 
@@ -159,7 +159,7 @@ export function metSloLine(services: readonly ServiceEstimates[]): Line | undefi
   const breaches = worst
     ? ` That holds on average; for ${worst.service.name}, ${breachClause(worst.slo)}.`
     : "";
-  const doubt = met.some(({ service, slo }) => isReversible(service, slo)) ? AT_ASSUMED_RATES : "";
+  const doubt = met.some(({ service, slo }) => isVerdictReversible(service, slo)) ? AT_ASSUMED_RATES : "";
   const tone = met.some(({ service, slo }) => isOftenBreached(service, slo)) ? "warn" : "good";
   return { text: `${met.length} SLOs are met${doubt}${most}.${breaches}`, tone };
 }
@@ -181,7 +181,7 @@ export function metWindowLines(services: readonly ServiceEstimates[], hasRates =
 function verdictLine(service: ServiceEstimates, slo: Threshold, hasRates = true): Line {
   const { text, tone } = plainVerdictLine(service, slo, hasRates);
   return {
-    text: hasRates && isReversible(service, slo) ? `${text} Assumed values could reverse this.` : text,
+    text: hasRates && isVerdictReversible(service, slo) ? `${text} Assumed values could reverse this.` : text,
     tone: isOftenBreached(service, slo) ? "warn" : tone,
   };
 }
@@ -261,7 +261,7 @@ function figuresClause(slo: Threshold, hasRates: boolean): string {
     reached.estimate > 0 && reached.estimate < 1 ? joinEstimateAndInterval(share) : share.interval;
   if (!hasRates && measure !== "downtime") return `${complying} of ${measure} comply`;
   if (!hasRates && !budget.isScripted) return "";
-  const used = usedCell(slo);
+  const used = budgetUsedCell(slo);
   const allowed = `the ${formatBudget(estimates?.allowed?.estimate ?? 0)} error budget`;
   if (budget.isScripted)
     return estimates?.used

@@ -10,7 +10,7 @@ import { closeAndThrow } from "../../storage/closing.ts";
 import { CHECKPOINT_NAME } from "../../storage/folder/checkpoint-file.ts";
 import { Output } from "../../storage/folder/output.ts";
 import { codeOf, ResultsError, withFileErrorContext } from "../../storage/results-error.ts";
-import { REQUEST_FILE, UNFINISHED, writeJson } from "../../storage/run-folder.ts";
+import { REQUEST_FILE, UNFINISHED_FOLDER, writeJson } from "../../storage/run-folder.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { WorkerError } from "../pool/worker-error.ts";
 import { CheckpointStore, type Design } from "./checkpoint-store.ts";
@@ -211,7 +211,7 @@ function checkpointKey(name: string): string | undefined {
  * checkpoints belong to a run with other inputs, because they are the only copy of its replications.
  */
 export function staleCheckpointKeys(folder: string, request: Request, isShard: boolean): string[] {
-  const unfinished = join(folder, UNFINISHED);
+  const unfinished = join(folder, UNFINISHED_FOLDER);
   const names = withFileErrorContext(unfinished, "read", () => readdirSync(unfinished));
   const otherKeys = new Set(names.flatMap((name) => checkpointKey(name) ?? []));
   otherKeys.delete(checkpointKeyOf(request));

@@ -16,7 +16,7 @@ import {
 } from "../../storage/provenance.ts";
 import { readJson } from "../../storage/read-json.ts";
 import { ResultsError } from "../../storage/results-error.ts";
-import { REQUEST_FILE, RUN_FILE, UNFINISHED } from "../../storage/run-folder.ts";
+import { REQUEST_FILE, RUN_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
 import { sha256 } from "../../storage/sha256.ts";
 import type { RunScenario } from "../stored/scenario.ts";
 import { POINTS_MAX } from "./limits.ts";
@@ -188,8 +188,8 @@ export function requestIn(folder: string): Request {
  * resume it. Returns undefined if there is none, and throws a ResultsError if the file is damaged.
  */
 export function unfinishedRequest(folder: string): Request | undefined {
-  const path = join(folder, UNFINISHED, REQUEST_FILE);
-  if (!isFolder(join(folder, UNFINISHED)) || !entryExists(path)) return undefined;
+  const path = join(folder, UNFINISHED_FOLDER, REQUEST_FILE);
+  if (!isFolder(join(folder, UNFINISHED_FOLDER)) || !entryExists(path)) return undefined;
   const request = readWithChecksum(path, REQUEST);
   readableProvenance(request, path);
   return request;

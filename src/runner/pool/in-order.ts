@@ -15,7 +15,7 @@ export async function* inOrder<Task, Result>(
     while (started.length < ahead) {
       const task = next();
       if (task === undefined) break;
-      started.push(awaitedLater(run(task)));
+      started.push(markAsHandled(run(task)));
     }
     const first = started.shift();
     if (first === undefined) return;
@@ -27,7 +27,7 @@ export async function* inOrder<Task, Result>(
  * Marks `promise` as handled and returns it, so that a rejection before it is awaited is not reported as
  * unhandled.
  */
-export function awaitedLater<T>(promise: Promise<T>): Promise<T> {
+export function markAsHandled<T>(promise: Promise<T>): Promise<T> {
   promise.catch(() => {});
   return promise;
 }

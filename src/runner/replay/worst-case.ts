@@ -92,14 +92,14 @@ export async function recordPathOnCurrentThread(request: PathRequest): Promise<R
  */
 export function featuredService({ services }: Pick<Estimates, "services">): string | undefined {
   const down = services.filter(({ metrics }) => metrics.availability.estimate < 1);
-  return featuredAmong(down, ({ thresholds }) => thresholds.length > 0);
+  return serviceToFeature(down, ({ thresholds }) => thresholds.length > 0);
 }
 
 /**
  * Returns the name of the first service in `down` that has an SLO, or else of the first service. `down` holds
  * the services that had downtime.
  */
-export function featuredAmong<T extends { readonly name: string }>(
+export function serviceToFeature<T extends { readonly name: string }>(
   down: readonly T[],
   hasSlo: (service: T) => boolean,
 ): string | undefined {

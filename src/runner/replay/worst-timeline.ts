@@ -11,7 +11,7 @@ import type { Model } from "../../model/model.ts";
 import { writeAtomically } from "../../storage/atomic-file.ts";
 import { checksumsIn, verifiedPath } from "../../storage/folder/checksums.ts";
 import { readJson } from "../../storage/read-json.ts";
-import { WORST_FILE } from "../../storage/run-folder.ts";
+import { WORST_TIMELINE_FILE } from "../../storage/run-folder.ts";
 import type { ReplayedEvent, ReplayedIncident, ReplayedOutage } from "./replay.ts";
 import { endOf } from "./sample-path.ts";
 import type { WorstSamplePath } from "./worst-case.ts";
@@ -70,7 +70,7 @@ export function timelineOf(worst: WorstSamplePath, model: Model): WorstTimeline 
 }
 
 export function writeWorstTimeline(folder: string, timeline: WorstTimeline): void {
-  writeAtomically(join(folder, WORST_FILE), [`${JSON.stringify(timeline)}\n`]);
+  writeAtomically(join(folder, WORST_TIMELINE_FILE), [`${JSON.stringify(timeline)}\n`]);
 }
 
 /**
@@ -78,7 +78,9 @@ export function writeWorstTimeline(folder: string, timeline: WorstTimeline): voi
  * damaged.
  */
 export function readWorstTimeline(folder: string): WorstTimeline | undefined {
-  return checksumsIn(folder).has(WORST_FILE) ? readJson(verifiedPath(folder, WORST_FILE), STORED) : undefined;
+  return checksumsIn(folder).has(WORST_TIMELINE_FILE)
+    ? readJson(verifiedPath(folder, WORST_TIMELINE_FILE), STORED)
+    : undefined;
 }
 
 /**

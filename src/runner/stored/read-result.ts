@@ -1,7 +1,7 @@
 /** Reads the result of a run from its results folder. */
 import { join } from "node:path";
 import { DOWNTIME_COST, ITEM_TOTALS } from "../../metrics/definitions/cost.ts";
-import { familiesBy, valuesBy } from "../../metrics/definitions/metric.ts";
+import { collectFamilyValues, collectMetricValues } from "../../metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../metrics/definitions/platform.ts";
 import { RULE_METRICS } from "../../metrics/definitions/rule.ts";
 import { SERVICE_FAMILIES, SERVICE_METRICS } from "../../metrics/definitions/service/index.ts";
@@ -44,11 +44,11 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
   const cutSets = byService(run.metrics_only ? [] : await read(CUT_SETS));
   const services = inputs.services.map((service): ServiceResult => {
     const { name, objective } = service;
-    const values = valuesBy(SERVICE_METRICS, (metric) => metrics.find(name, metric));
+    const values = collectMetricValues(SERVICE_METRICS, (metric) => metrics.find(name, metric));
     if (values.availability === undefined) {
       throw damagedFileError(join(folder, METRICS.file), `it has no availability for the service ${name}`);
     }
-    const each = familiesBy(SERVICE_FAMILIES, (family) => metrics.each(name, family));
+    const each = collectFamilyValues(SERVICE_FAMILIES, (family) => metrics.each(name, family));
     return {
       name,
       observed: run.horizon_s - run.warm_up_s,
@@ -56,7 +56,7 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
       thresholds: slosWithVerdicts(service, values.availability, each),
       metrics: values,
       each,
-      shares: familiesBy(DOWNTIME_SHARES, (family) => metrics.each(name, family)),
+      shares: collectFamilyValues(DOWNTIME_SHARES, (family) => metrics.each(name, family)),
       costOfDowntime: metrics.find(name, "cost_downtime_period"),
       importance: importance.get(name) ?? [],
       cutSets: cutSets.get(name) ?? [],
@@ -69,17 +69,17 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
     sets: identicalServiceSets(inputs.services).map(({ name, members }) => ({
       name,
       services: members.map((member) => services[member]),
-      metrics: valuesBy(SET_METRICS, (metric) => metrics.find(name, metric)),
+      metrics: collectMetricValues(SET_METRICS, (metric) => metrics.find(name, metric)),
     })),
     risks: RISKS.file in run.tables ? await read(RISKS) : [],
     causes: CAUSES.file in run.tables ? await read(CAUSES) : [],
-    platform: valuesBy(PLATFORM_METRICS, ofScenario),
+    platform: collectMetricValues(PLATFORM_METRICS, ofScenario),
     rules: inputs.rules.map(({ name, must = false }) => ({
       name,
       must,
-      metrics: valuesBy(RULE_METRICS, (metric) => ofScenario(`${metric}/${name}`)),
+      metrics: collectMetricValues(RULE_METRICS, (metric) => ofScenario(`${metric}/${name}`)),
     })),
-    cost: valuesBy({ ...ITEM_TOTALS, ...DOWNTIME_COST }, ofScenario),
+    cost: collectMetricValues({ ...ITEM_TOTALS, ...DOWNTIME_COST }, ofScenario),
   };
   return { folder, scenario, inputs, result };
 }

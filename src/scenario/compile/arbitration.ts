@@ -3,7 +3,7 @@ import { fixed } from "../../kernel/distributions.ts";
 import type { Arbitration, StorageSide } from "../../model/arbitration.ts";
 import type { MirroredDatastore } from "../../model/datastores.ts";
 import type { Part } from "../../model/services.ts";
-import { siteAround, siteOfDomain } from "../../model/sites.ts";
+import { enclosingSite, siteOfDomain } from "../../model/sites.ts";
 import type { KeyPath } from "../paths.ts";
 import type { Name } from "../schema/reference.ts";
 import type { MirrorSpec, VotingSpec } from "../schema/storage.ts";
@@ -92,7 +92,7 @@ export function compileRemoteArray(
   const site = sites.length === 0 ? -1 : siteOfDomain(domains, array, sites);
   const isRemote = (host: number): boolean =>
     hosts[host].nestedIn !== undefined ||
-    ![site, -1].includes(siteAround(domains, hosts[host].requirements, sites));
+    ![site, -1].includes(enclosingSite(domains, hosts[host].requirements, sites));
   if (site < 0 || !scope.hosts.some(isRemote)) return undefined;
   const arbitration = {
     ...PAIR_RULES,

@@ -5,8 +5,8 @@
 
 import { mean } from "../../kernel/distributions.ts";
 import type { BadChange, Change, OperatorError, Stage } from "../../model/changes.ts";
-import type { Owner } from "../../model/failures.ts";
-import { crashMarkOf } from "../../model/failures.ts";
+import type { FailureOwnerKind } from "../../model/failures.ts";
+import { crashFlagFor } from "../../model/failures.ts";
 import type { Model } from "../../model/model.ts";
 import type { ChangeSpec } from "../schema/changes.ts";
 import type { Name } from "../schema/reference.ts";
@@ -122,12 +122,12 @@ function stagesForName({ names, scenario }: Compilation, name: Name, atOnce: num
   );
   const isHost = names.has(name.name, ["host"]);
   if (!isHost && perService.length > 0) return perService;
-  const kinds: Owner[] = isHost ? ["host"] : ["host", "instance", "domain", "service"];
+  const kinds: FailureOwnerKind[] = isHost ? ["host"] : ["host", "instance", "domain", "service"];
   const found = names.find(name, kinds, "cluster, host, instance, domain or service");
   if (found === undefined) return [];
   const size = found.kind === "service" ? atOnce : Math.max(1, found.indices.length);
   return Array.from({ length: Math.ceil(found.indices.length / size) }, (_, i) => ({
-    kind: found.kind as Owner,
+    kind: found.kind as FailureOwnerKind,
     subjects: found.indices.slice(i * size, (i + 1) * size),
   }));
 }
@@ -151,7 +151,7 @@ function badChangesOf(
           subject,
           cause,
           crew,
-          ...crashMarkOf(owner, failure),
+          ...crashFlagFor(owner, failure),
           ...(owner === "host" ? { repair } : { noticed: NEVER }),
         }),
       ),

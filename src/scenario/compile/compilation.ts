@@ -7,7 +7,7 @@ import type { Cluster } from "../../model/clusters.ts";
 import type { CommonCause } from "../../model/common-causes.ts";
 import type { Datastore } from "../../model/datastores.ts";
 import type { Domain, Requirement } from "../../model/domains.ts";
-import type { FailureProcess, Owner } from "../../model/failures.ts";
+import type { FailureOwnerKind, FailureProcess } from "../../model/failures.ts";
 import type { Host } from "../../model/hosts.ts";
 import type { Instance, InstanceGroup } from "../../model/instances.ts";
 import type { Quorum } from "../../model/quorums.ts";
@@ -200,7 +200,7 @@ export class Compilation {
     return index;
   }
 
-  nameOf(owner: Owner, subject: number): string {
+  nameOf(owner: FailureOwnerKind, subject: number): string {
     return this[`${owner}s`][subject].name;
   }
 
@@ -257,7 +257,7 @@ export class Compilation {
    * thing that fails, and `by` is the team that the scenario names. By default, the first team repairs
    * everything except failure domains.
    */
-  crewOf(owner: Owner | "change", by: Name | undefined): number {
+  crewOf(owner: FailureOwnerKind | "change", by: Name | undefined): number {
     if (by === undefined) return owner !== "domain" && this.#people.length > 0 ? 0 : -1;
     if (by.name === "nobody") return -1;
     const index = this.#people.indexOf(by.name);

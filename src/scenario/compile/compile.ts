@@ -77,7 +77,7 @@ export function compileAtMedians(resolved: Resolved): Model {
  * Compiles a scenario into a single model, with each uncertain parameter fixed at the value chosen when the
  * scenario was read.
  */
-export function compileFixed(resolved: Resolved): Model {
+export function compileAtChosenValues(resolved: Resolved): Model {
   return finished(resolved, runCompiler(resolved).model);
 }
 

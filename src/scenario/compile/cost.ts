@@ -6,7 +6,7 @@ import type { Cost, CostItem } from "../../model/cost.ts";
 import type { KeyPath } from "../paths.ts";
 import type { Money } from "../schema/money.ts";
 import type { Compilation } from "./compilation.ts";
-import { type Counted, countOf } from "./counts.ts";
+import { type CountKeys, countOf } from "./counts.ts";
 import { expandedServiceNames } from "./groups.ts";
 
 interface PricedItem {
@@ -17,7 +17,7 @@ interface PricedItem {
 }
 
 type PricedEntries = Readonly<
-  Record<string, Counted & { readonly cost?: Money; readonly between?: unknown }>
+  Record<string, CountKeys & { readonly cost?: Money; readonly between?: unknown }>
 >;
 
 /**

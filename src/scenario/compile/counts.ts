@@ -25,14 +25,14 @@ export function hostKey(cluster: string, group: string, index: number): string {
 }
 
 /** The keys of a scenario entry that determine how many hosts, domains or other items it creates. */
-export type Counted = Partial<Pick<HostGroupSpec, "count" | "in" | "per">>;
+export type CountKeys = Partial<Pick<HostGroupSpec, "count" | "in" | "per">>;
 
 /**
  * Returns the total number of items that the scenario entry `entry` creates. An unknown name under the key
  * `per` counts as one and is reported elsewhere. `visiting` holds the entries that are already being counted,
  * so that a cycle terminates.
  */
-export function countOf(scenario: Scenario, entry: Counted, visiting: readonly Counted[] = []): number {
+export function countOf(scenario: Scenario, entry: CountKeys, visiting: readonly CountKeys[] = []): number {
   const { count = 1, in: places, per } = entry;
   // The count is not rounded, because a repair team can have a fractional size.
   if (per === undefined)

@@ -3,7 +3,7 @@ import type { Distribution } from "../../kernel/distributions.ts";
 import type { Reference } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
 import type { BackingGroup } from "./groups.ts";
-import { reach } from "./reach.ts";
+import { reachableFrom } from "./reach.ts";
 
 /** The instance that a nested host runs on. */
 export interface BackingInstance {
@@ -61,7 +61,7 @@ export function checkNesting(compilation: Compilation): void {
   const outer = (cluster: string) =>
     [...users].flatMap(([group, user]) => (user === cluster ? [group.cluster] : []));
   for (const cluster of Object.keys(scenario.clusters))
-    if (reach(outer(cluster), outer).has(cluster))
+    if (reachableFrom(outer(cluster), outer).has(cluster))
       compilation.report(
         ["clusters", cluster, "hosts"],
         "circular dependency: the cluster runs on itself, directly or indirectly",

@@ -5,7 +5,7 @@
  */
 
 import { fixed } from "../../kernel/distributions.ts";
-import type { FailureProcess, Owner } from "../../model/failures.ts";
+import type { FailureOwnerKind, FailureProcess } from "../../model/failures.ts";
 import { isDefragmentation } from "../../model/failures.ts";
 import { scopeOfInjection } from "../../model/injection/injection-points.ts";
 import type { ImpairmentPath, ScriptedEvent } from "../../model/script.ts";
@@ -30,7 +30,7 @@ const NAMES_IN_CAUSE = 3;
  * process.
  */
 type AddProcess = (
-  owner: Owner,
+  owner: FailureOwnerKind,
   subject: number,
   settings?: Partial<FailureProcess>,
   suffix?: string,
@@ -97,8 +97,11 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
         ...(owner === "instance" && scopeOfInjection(compilation, subject)),
         ...settings,
       });
-    const process = (owner: Owner, subjects: readonly number[], settings: Partial<FailureProcess> = {}) =>
-      subjects.map((subject) => addProcess(owner, subject, { repair: fixed(duration), ...settings }));
+    const process = (
+      owner: FailureOwnerKind,
+      subjects: readonly number[],
+      settings: Partial<FailureProcess> = {},
+    ) => subjects.map((subject) => addProcess(owner, subject, { repair: fixed(duration), ...settings }));
     const effects = scriptedDomainEffects(compilation, indices("domain"), effect);
     const destroys = effect !== undefined && effect.diskLoss > 0;
     const impairment = effects.impaired.length > 0 && {

@@ -6,7 +6,7 @@
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
 import { z } from "zod";
-import { FILES_FILE } from "../../storage/run-folder.ts";
+import { REFERENCED_FILES_FILE } from "../../storage/run-folder.ts";
 import { decodeText } from "../../text/decode.ts";
 import { scenarioText, TABLE_MAX } from "../input-files.ts";
 import type { KeyPath, RawMap } from "../paths.ts";
@@ -65,7 +65,8 @@ export function readReferencedText(
     return decodeText(read(name, source.fileName, TABLE_MAX));
   } catch (error) {
     if (!(error instanceof UnreadableFileError)) throw error;
-    const stored = readStoredInput(source.fileName, FILES_FILE, z.record(z.string(), z.string())) ?? {};
+    const stored =
+      readStoredInput(source.fileName, REFERENCED_FILES_FILE, z.record(z.string(), z.string())) ?? {};
     if (Object.hasOwn(stored, name)) return stored[name];
     // Error messages must not reveal values from an included file, so the file name is omitted if it comes
     // from one.

@@ -6,7 +6,7 @@ import type { ExplainedValue } from "../schema/config-node.ts";
 import { type Resolved, readWithOverrides } from "./load.ts";
 import { ScenarioError } from "./problems.ts";
 
-export interface MarkedValue extends ExplainedValue {
+export interface ValueWithFixedFlag extends ExplainedValue {
   /** True if the path cannot be set, either in a scenario file or with `--set`. */
   readonly fixed?: true;
   /** For a fixed value, the path of another key that controls it, if there is one. */
@@ -24,9 +24,9 @@ const KEY_OF_TIMING: ReadonlyMap<string, string> = new Map([
  * Returns the resolved values of a scenario, with `fixed` set on those that the user cannot set by their
  * path.
  */
-export function markedValues(resolved: Resolved): MarkedValue[] {
+export function valuesWithFixedFlags(resolved: Resolved): ValueWithFixedFlag[] {
   const isRefused = refusalTest(resolved);
-  return resolved.values.flatMap((row): MarkedValue | [] => {
+  return resolved.values.flatMap((row): ValueWithFixedFlag | [] => {
     const path = parsePath(row.path);
     const [section, name, inner] = path;
     if (section === "services" && inner === "quorum" && path.length === 5) {

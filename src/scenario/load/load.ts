@@ -16,7 +16,7 @@ import { type Scenario, scenario as scenarioType } from "../schema/scenario.ts";
 import { shortText } from "../schema/type.ts";
 import type { TranslationNote } from "../translation/draft.ts";
 import { translationHint, withTranslation } from "../translation/translate.ts";
-import { type LevelOf, substituteRanges, type WrittenRange } from "../uncertainty/ranges.ts";
+import { type QuantileChooser, substituteRanges, type WrittenRange } from "../uncertainty/ranges.ts";
 import { withoutReplacedRanges } from "../uncertainty/replaced-ranges.ts";
 import { type Parsed, readFileViaIncludeFolders, withIncluded } from "./include.ts";
 import { type OutageRecord, readOutages } from "./outage-record.ts";
@@ -94,7 +94,7 @@ interface ReadOptions {
    * Returns the quantile, from 0 to 1, at which to fix a parameter that the scenario gives as an uncertain
    * range. The default is 0.5, the median.
    */
-  readonly levelOf?: LevelOf;
+  readonly levelOf?: QuantileChooser;
   /**
    * If true, a file in the 0.1.0 scenario format is read even if it has settings that cannot be simulated.
    */

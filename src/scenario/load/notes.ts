@@ -8,7 +8,7 @@ import type { Resolved } from "./load.ts";
  * Returns one-sentence notes about defaults that the user may have overlooked in a scenario and its variants,
  * such as default instance sizes.
  */
-export function notesOn(base: Resolved, variants: readonly Resolved[]): string[] {
+export function notesOnDefaults(base: Resolved, variants: readonly Resolved[]): string[] {
   return [
     ...(base.translation ?? []).map(({ text }) => text),
     ...defaultSizeNotes(base),

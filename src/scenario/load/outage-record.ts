@@ -5,7 +5,7 @@ import { componentNamesInLog, outagesByPart } from "../logs/outages.ts";
 import { logNameTranslator } from "../logs/part-names.ts";
 import { LogError } from "../logs/problems.ts";
 import { readLog } from "../logs/read.ts";
-import { momentOf, UTC, zoneCalled } from "../logs/zones.ts";
+import { UTC, zoneCalled, zonedTimeToEpoch } from "../logs/zones.ts";
 import type { Diagnostic } from "../schema/config-node.ts";
 import type { OutageLogSpec } from "../schema/script.ts";
 
@@ -57,8 +57,8 @@ export function readOutages(spec: OutageLogSpec, text: string): OutageRecord | D
     name: file.slice(file.lastIndexOf("/") + 1).replace(/\.(csv|json)$/, ""),
     spec,
     log,
-    from: spec.from === undefined ? log.first : momentOf(spec.from, zone ?? UTC),
-    until: spec.until === undefined ? log.last : momentOf(spec.until, zone ?? UTC),
+    from: spec.from === undefined ? log.first : zonedTimeToEpoch(spec.from, zone ?? UTC),
+    until: spec.until === undefined ? log.last : zonedTimeToEpoch(spec.until, zone ?? UTC),
   };
 }
 

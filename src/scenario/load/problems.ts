@@ -193,7 +193,7 @@ export function errorAt(
 }
 
 /** Returns a ScenarioError that points at and quotes the YAML node `invalid`. */
-export function errorIn(source: Source, invalid: Node, message: string): ScenarioError {
+export function errorAtNode(source: Source, invalid: Node, message: string): ScenarioError {
   const [problem] = errorAt(source, startOf(invalid) ?? 0, message).problems;
   const quote = invalid === source.document.contents ? undefined : quoteOf(source, { invalid });
   return new ScenarioError([{ ...problem, ...(quote && { quote }) }]);

@@ -19,7 +19,7 @@ import {
 import { FORBIDDEN_KEYS } from "../paths.ts";
 import type { Diagnostic } from "../schema/config-node.ts";
 import type { ScenarioError } from "./problems.ts";
-import { errorAt, errorIn, type Source } from "./problems.ts";
+import { errorAt, errorAtNode, type Source } from "./problems.ts";
 
 /**
  * The maximum number of lexical tokens, including white space. The parser needs 300 bytes and 3 microseconds
@@ -94,7 +94,7 @@ interface Extent {
  * linear in the text.
  */
 export function checkDocument(source: Source): void {
-  const errorFor = (node: Node, message: string) => errorIn(source, node, message);
+  const errorFor = (node: Node, message: string) => errorAtNode(source, node, message);
   /**
    * For each YAML anchor, the number of values and the nesting depth of its node with aliases expanded.
    * Undefined while that node is still being measured.

@@ -1,5 +1,5 @@
 /** The format-independent representation of an outage log. Times are in seconds since the Unix epoch. */
-import type { NamedBy } from "./problems.ts";
+import type { LogPathOrigin } from "./problems.ts";
 import type { DateOrder } from "./times.ts";
 import type { Zone } from "./zones.ts";
 
@@ -25,7 +25,7 @@ export interface Log {
    * What monitoring showed of each component, keyed by name and including those that never failed. Most log
    * formats lack this information.
    */
-  readonly watched?: ReadonlyMap<string, UpAndDown>;
+  readonly watched?: ReadonlyMap<string, ObservedPeriods>;
   /**
    * `notes` holds messages about skipped rows and open outages, and `assumed` lists the assumptions made in
    * parsing the log. If a scenario named the log file, these messages quote nothing from it but column and
@@ -41,7 +41,7 @@ export interface Period {
 }
 
 /** The sorted periods in which a component was seen up and seen down. All other time is unobserved. */
-export interface UpAndDown {
+export interface ObservedPeriods {
   readonly up: readonly Period[];
   readonly down: readonly Period[];
 }
@@ -70,7 +70,7 @@ export interface LogColumn {
  * a scenario. The other options are detected or have a default if omitted.
  */
 export interface LogOptions {
-  readonly namedBy: NamedBy;
+  readonly namedBy: LogPathOrigin;
   /**
    * The name of the log column (or Prometheus label) that identifies the component. `start`, `end` and
    * `cause` name the other columns to read.

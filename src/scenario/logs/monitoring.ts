@@ -1,7 +1,7 @@
 /** Combines what several monitored series show about one component, and finds the gaps in the data. */
 import { formatDuration, pluralize } from "../../text/format/format.ts";
 import { formatMoment } from "../../text/format/moment.ts";
-import type { Log, LogEntry, Period, UpAndDown } from "./log.ts";
+import type { Log, LogEntry, ObservedPeriods, Period } from "./log.ts";
 import { differenceOf, periodAt, totalLength, unionOf } from "./periods.ts";
 
 /**
@@ -17,7 +17,7 @@ const LOOKBACK = 300;
  * There is one exception. If an exporter has long been down and the series that showed the host to be up
  * merely stops, no source has reported a failure, so that time is unobserved.
  */
-export function combineMonitoredStates(sources: readonly UpAndDown[], step: number): UpAndDown {
+export function combineMonitoredStates(sources: readonly ObservedPeriods[], step: number): ObservedPeriods {
   if (sources.length === 1) return sources[0];
   const up = unionOf(sources.flatMap((source) => source.up));
   const reports = sources.flatMap((source) => source.down);
@@ -32,7 +32,7 @@ export function combineMonitoredStates(sources: readonly UpAndDown[], step: numb
 }
 
 /** Returns the outages of a component. One that lasts until `last`, the end of the log, is still open. */
-export function outagesIn({ down }: UpAndDown, part: string, last: number): LogEntry[] {
+export function outagesIn({ down }: ObservedPeriods, part: string, last: number): LogEntry[] {
   return down.map(({ from, until }) => ({
     part,
     start: from,
@@ -45,7 +45,7 @@ export function outagesIn({ down }: UpAndDown, part: string, last: number): LogE
  * Returns the periods in which a component's failures could be observed. Each lasts from an up sample to the
  * next gap, which excludes any outage that was already in progress when the samples began or resumed.
  */
-export function watchedPeriods(states: UpAndDown): Period[] {
+export function watchedPeriods(states: ObservedPeriods): Period[] {
   return sampledPeriods([states]).flatMap(({ from, until }) => {
     const firstUp = periodAt(states.down, from)?.until ?? from;
     return firstUp < until ? [{ from: firstUp, until }] : [];
@@ -53,7 +53,7 @@ export function watchedPeriods(states: UpAndDown): Period[] {
 }
 
 /** Returns the periods in which any of `components` has samples. */
-export function sampledPeriods(components: Iterable<UpAndDown>): Period[] {
+export function sampledPeriods(components: Iterable<ObservedPeriods>): Period[] {
   return unionOf([...components].flatMap(({ up, down }) => [...up, ...down]));
 }
 
@@ -61,7 +61,7 @@ export function sampledPeriods(components: Iterable<UpAndDown>): Period[] {
  * Returns notes on the time in `log` for which `components` have no samples. `treatment` is a sentence,
  * included in each note, that says how this time is treated.
  */
-export function gapNotes(log: Log, components: readonly UpAndDown[], treatment: string): string[] {
+export function gapNotes(log: Log, components: readonly ObservedPeriods[], treatment: string): string[] {
   const sampled = sampledPeriods(log.watched?.values() ?? []);
   const gaps = differenceOf([{ from: log.first, until: log.last }], sampled);
   const sampledTime = totalLength(sampled);

@@ -6,7 +6,7 @@
 import { formatDuration, pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { formatMoment } from "../../text/format/moment.ts";
-import type { Log, LogEntry, Period, UpAndDown } from "./log.ts";
+import type { Log, LogEntry, ObservedPeriods, Period } from "./log.ts";
 import { combineMonitoredStates, gapNotes, outagesIn, watchedPeriods } from "./monitoring.ts";
 import { differenceOf, periodAt, totalLength } from "./periods.ts";
 
@@ -108,13 +108,13 @@ function withoutTouching(outages: readonly Outage[]): Outage[] {
  */
 function monitoredOutages<Part>(
   log: Log,
-  byName: ReadonlyMap<string, UpAndDown>,
+  byName: ReadonlyMap<string, ObservedPeriods>,
   parts: ReadonlyMap<string, Part | undefined>,
   onGaps: string,
 ): Omit<Outages<Part>, "unknown"> {
   const byPart = new Map<Part, LogEntry[]>();
   const watched = new Map<Part, Period[]>();
-  const components: UpAndDown[] = [];
+  const components: ObservedPeriods[] = [];
   let joined = 0;
   for (const [part, names] of grouped([...parts.keys()], (name) => parts.get(name))) {
     if (part === undefined) continue;

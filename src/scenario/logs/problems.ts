@@ -10,7 +10,7 @@ import { shortened } from "../../text/visible.ts";
  * Whether the log's path came from the command line or from a scenario. That determines the syntax of
  * suggested options, and whether error messages may quote the file.
  */
-export type NamedBy = "command" | "scenario";
+export type LogPathOrigin = "command" | "scenario";
 
 export interface LogProblem {
   readonly line: number;
@@ -56,11 +56,11 @@ export function quoteFirstNames(names: readonly string[]): string {
 /** Collects the problems in a log, so that the first few can be reported together. */
 export class LogProblems {
   readonly #text: string;
-  readonly #namedBy: NamedBy;
+  readonly #namedBy: LogPathOrigin;
   readonly #reported: LogProblem[] = [];
   #more = 0;
 
-  constructor(text: string, namedBy: NamedBy) {
+  constructor(text: string, namedBy: LogPathOrigin) {
     this.#text = text;
     this.#namedBy = namedBy;
   }

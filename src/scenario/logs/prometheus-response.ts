@@ -2,7 +2,7 @@
 import { formatCount, pluralize } from "../../text/format/format.ts";
 import { fieldsOf, itemsOf, type JsonFields, textOf } from "../../text/json/values.ts";
 import { shortened } from "../../text/visible.ts";
-import { FILE_START, type LogProblems, type NamedBy, quoteFirstNames } from "./problems.ts";
+import { FILE_START, type LogPathOrigin, type LogProblems, quoteFirstNames } from "./problems.ts";
 import { TIME_MAX } from "./times.ts";
 
 /** A series of a response, with its samples not yet validated. */
@@ -48,7 +48,7 @@ function dataOf(json: unknown): JsonFields {
  */
 export function seriesInResponse(
   json: unknown,
-  namedBy: NamedBy,
+  namedBy: LogPathOrigin,
   problems: LogProblems,
 ): { series: ResponseSeries[]; notes: string[] } {
   const { status, errorType, error, warnings, infos, isPartial } = fieldsOf(json);
@@ -95,7 +95,7 @@ export function seriesInResponse(
 }
 
 /** Quotes the server's messages after a colon, unless the file's contents must not be quoted. */
-function messagesText(messages: readonly unknown[], namedBy: NamedBy): string {
+function messagesText(messages: readonly unknown[], namedBy: LogPathOrigin): string {
   if (messages.length === 0) return "";
   if (namedBy !== "command") return " (see the file for its message)";
   const shown = messages.slice(0, MESSAGES_MAX).map((text) => `"${shortened(textOf(text), MESSAGE_MAX)}"`);
@@ -104,7 +104,7 @@ function messagesText(messages: readonly unknown[], namedBy: NamedBy): string {
 }
 
 /** Lists the distinct `names` in parentheses, unless the file's contents must not be quoted. */
-export function namesText(names: Iterable<string>, namedBy: NamedBy): string {
+export function namesText(names: Iterable<string>, namedBy: LogPathOrigin): string {
   const distinct = [...new Set(names)].filter((name) => name !== "");
   return namedBy === "command" && distinct.length > 0 ? ` (${quoteFirstNames(distinct)})` : "";
 }

@@ -3,7 +3,7 @@ import { grouped } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { textOf } from "../../text/json/values.ts";
 import type { LogOptions } from "./log.ts";
-import { FILE_START, type LogProblems, type NamedBy, quoted } from "./problems.ts";
+import { FILE_START, type LogPathOrigin, type LogProblems, quoted } from "./problems.ts";
 import { countOfSeries, namesText, type ResponseSeries } from "./prometheus-response.ts";
 
 export interface PartSeries extends ResponseSeries {
@@ -44,7 +44,7 @@ export function reportsFailure(series: ResponseSeries): boolean {
  */
 export function relevantSeries(
   all: readonly ResponseSeries[],
-  namedBy: NamedBy,
+  namedBy: LogPathOrigin,
   problems: LogProblems,
 ): { series: readonly ResponseSeries[]; notes: string[] } {
   let series = all;

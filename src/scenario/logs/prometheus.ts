@@ -6,10 +6,10 @@
 
 import { pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import type { Log, LogOptions, Period, UpAndDown } from "./log.ts";
+import type { Log, LogOptions, ObservedPeriods, Period } from "./log.ts";
 import { combineMonitoredStates, outagesIn, sampledPeriods } from "./monitoring.ts";
 import { differenceOf, unionOf } from "./periods.ts";
-import { FILE_START, type LogProblems, type NamedBy } from "./problems.ts";
+import { FILE_START, type LogPathOrigin, type LogProblems } from "./problems.ts";
 import {
   namesText,
   rowCounter,
@@ -159,7 +159,7 @@ function runsOf({ times, values }: SeriesSamples, stepMs: number, countRow: () =
  * Returns when a component was up and down according to all its series. An inverted series, such as an alert,
  * is 1 during a failure. The inverted series together count as one source, which is down while any is 1.
  */
-function statesOf(series: readonly (SampleRuns & { isInverted: boolean })[], step: number): UpAndDown {
+function statesOf(series: readonly (SampleRuns & { isInverted: boolean })[], step: number): ObservedPeriods {
   const direct = series
     .filter((one) => !one.isInverted)
     .map(({ ones, zeros }) => ({ up: ones, down: zeros }));
@@ -175,7 +175,7 @@ function statesOf(series: readonly (SampleRuns & { isInverted: boolean })[], ste
 function joinNotes(
   byPart: readonly (readonly [string, readonly PartSeries[]])[],
   isEverUp: boolean,
-  namedBy: NamedBy,
+  namedBy: LogPathOrigin,
 ): string[] {
   const differences = byPart.map(([, series]) => differingLabels(series)).filter(({ length }) => length > 0);
   if (differences.length === 0) return [];
@@ -185,7 +185,7 @@ function joinNotes(
   ];
 }
 
-function alertNotes(series: readonly PartSeries[], namedBy: NamedBy): string[] {
+function alertNotes(series: readonly PartSeries[], namedBy: LogPathOrigin): string[] {
   const names = new Set(series.map((one) => labelOf(one, "alertname")));
   const parts = new Set(series.map(({ part }) => part));
   if (names.size > 1)

@@ -4,7 +4,7 @@
 import { pluralize } from "../../text/format/format.ts";
 import { cellTextOf, isSerialized, parseSerialized } from "./cell-values.ts";
 import { isServiceNow, normalizedColumnName, usualColumns } from "./columns.ts";
-import { type NamedBy, quoted, quoteFirstNames } from "./problems.ts";
+import { type LogPathOrigin, quoted, quoteFirstNames } from "./problems.ts";
 import { isEmptyCell, type LogTable } from "./table.ts";
 
 /**
@@ -91,7 +91,7 @@ export class StatusReader {
   }
 
   /** Adds the notes about numeric and unknown statuses, and about planned work, to the table. */
-  finish(rows: readonly number[], namedBy: NamedBy): void {
+  finish(rows: readonly number[], namedBy: LogPathOrigin): void {
     const table = this.#table;
     if (this.#usesCodes)
       table.notes.push("Numeric states are read as ServiceNow's defaults: 6 resolved, 7 closed, 8 canceled.");

@@ -14,7 +14,7 @@ import {
   parseTime,
   TIME_MAX,
 } from "./times.ts";
-import { momentOf, UTC, type Zone } from "./zones.ts";
+import { UTC, type Zone, zonedTimeToEpoch } from "./zones.ts";
 
 export interface TimeCell extends LogCell {
   /** The time zone that the name of the cell's column specifies. */
@@ -103,7 +103,7 @@ export class LogTimeReader {
       return Number.NaN;
     }
     const zone = cell.zone ?? this.#zone;
-    const seconds = momentOf(time, zone ?? UTC, start);
+    const seconds = zonedTimeToEpoch(time, zone ?? UTC, start);
     this.#isZoneAssumed ||= !time.hasZone && zone === undefined;
     this.last = Math.max(this.last, seconds);
     if (time.kind !== "day") this.resolution = Math.min(this.resolution, seconds % 60 === 0 ? 60 : 1);

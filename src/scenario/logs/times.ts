@@ -1,7 +1,7 @@
 /** Parses the timestamp formats that occur in outage logs. */
 import { type IsoTime, parseIsoTime } from "../../text/iso-time.ts";
 import { DAY, parseUnit, YEAR } from "../../text/units.ts";
-import { momentOf, zoneOfTimestampSuffix } from "./zones.ts";
+import { zonedTimeToEpoch, zoneOfTimestampSuffix } from "./zones.ts";
 
 /** The two ways to read a date such as 03/01/2026: as March 1 (us) or as January 3 (european). */
 export const DATE_ORDERS = ["us", "european"] as const;
@@ -99,7 +99,7 @@ function dateAndTime(text: string, order: DateOrder): LogTime | undefined {
     return wall && { seconds: wall.seconds, hasZone: false, kind: "moment" };
   // If there are two zones, as in `+0100 CET` or `+01:00[Europe/Berlin]`, the first one is sufficient.
   const zone = zoneOfTimestampSuffix(/(?:UTC|GMT) ?[+-][\d:]+|[^ ()[\]]+/.exec(zoneName)?.[0] ?? "?");
-  return zone && { seconds: momentOf(wall, zone), hasZone: true, kind: "moment" };
+  return zone && { seconds: zonedTimeToEpoch(wall, zone), hasZone: true, kind: "moment" };
 }
 
 /**

@@ -64,7 +64,7 @@ export function zoneOfTimestampSuffix(name: string): Zone | undefined {
  * Converts a time in `zone` to seconds since the Unix epoch. In the hour that repeats when daylight saving
  * time ends, it picks the first occurrence unless that is before `notBefore`.
  */
-export function momentOf({ seconds, hasZone }: IsoTime, zone: Zone, notBefore = -Infinity): number {
+export function zonedTimeToEpoch({ seconds, hasZone }: IsoTime, zone: Zone, notBefore = -Infinity): number {
   if (hasZone) return seconds;
   const [before, after] = [seconds - zone(seconds - DAY), seconds - zone(seconds + DAY)];
   if (before === after || after + zone(after) !== seconds) return before;

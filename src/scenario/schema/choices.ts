@@ -137,17 +137,17 @@ export function choiceOf(choices: Choices): Type<SelectedChoice> {
 }
 
 /** The value of `rebalancing` that selects the platform's own rebalancer, whatever its name. */
-export const NATIVE = "native";
+export const NATIVE_REBALANCER = "native";
 
 /** Returns the schema type of a cluster's `rebalancing` key. */
-export function rebalancingOn({ name, rebalancing }: Platform): Type<SelectedChoice> {
+export function rebalancingTypeFor({ name, rebalancing }: Platform): Type<SelectedChoice> {
   const type = choiceOf(rebalancing);
   const own = Object.keys(rebalancing).find((choice) => choice !== "none");
   return {
-    words: own === undefined ? type.words : `${type.words}, ${NATIVE}`,
-    schema: own === undefined ? type.schema : { anyOf: [type.schema, { enum: [NATIVE] }] },
+    words: own === undefined ? type.words : `${type.words}, ${NATIVE_REBALANCER}`,
+    schema: own === undefined ? type.schema : { anyOf: [type.schema, { enum: [NATIVE_REBALANCER] }] },
     read: (node) => {
-      if (node.value !== NATIVE) return type.read(node);
+      if (node.value !== NATIVE_REBALANCER) return type.read(node);
       if (own === undefined)
         throw new InvalidValueError(`the platform ${name} has no rebalancer; write none`);
       return type.read(node.withValue(own));

@@ -5,18 +5,18 @@ import { kubernetes } from "../../catalog/platforms/kubernetes.ts";
 import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { asMap, isMap, type RawMap } from "../paths.ts";
-import { choiceOf, platformType, rebalancingOn } from "./choices.ts";
+import { choiceOf, platformType, rebalancingTypeFor } from "./choices.ts";
 import { type ClusterPolicies, clusterPolicies } from "./cluster-policies.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { hostGroupType } from "./hosts.ts";
-import { demand, EVICTIONS, instancesOn } from "./instances.ts";
+import { demand, EVICTIONS, instanceGroupTypeFor } from "./instances.ts";
 import { map, named, withCountShorthand } from "./maps.ts";
 import { type Money, money } from "./money.ts";
 import { ACTIVE_MEMORY, activeMemory, overload } from "./overload.ts";
 import { reset } from "./people.ts";
 import { capacity, size } from "./quantities.ts";
 import { name as domainName, type Name } from "./reference.ts";
-import { storageOn } from "./storage.ts";
+import { storageTypeFor } from "./storage.ts";
 import { time } from "./time.ts";
 import {
   count,
@@ -107,7 +107,7 @@ const keysOn = (platform: Platform) => ({
   ),
   instances: optional(
     named(
-      withCountShorthand(instancesOn(platform)),
+      withCountShorthand(instanceGroupTypeFor(platform)),
       "instance groups",
       "{worker: {count: 8, cpu: 8, memory: 32GB}}",
     ),
@@ -130,11 +130,11 @@ const keysOn = (platform: Platform) => ({
   ),
   recovery: setting(choiceOf(platform.recovery), "HA policy that restarts instances after a host failure"),
   rebalancing: setting(
-    rebalancingOn(platform),
+    rebalancingTypeFor(platform),
     "automatic load balancing, such as DRS; `native` selects the platform's own",
   ),
   storage: setting(
-    storageOn(platform.storage),
+    storageTypeFor(platform.storage),
     "an array's name; `mirrored` arrays; a distributed datastore; `shared` (never fails); `local` (ties instances to their host); or `empty` (ephemeral)",
   ),
   diskTimeout: optional(

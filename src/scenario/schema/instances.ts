@@ -14,7 +14,7 @@ import { map } from "./maps.ts";
 import { activeMemory } from "./overload.ts";
 import { instancePlaces } from "./places.ts";
 import { bandwidth, capacity, parseQuantity, percentage, quantity, size } from "./quantities.ts";
-import { storageOn } from "./storage.ts";
+import { storageTypeFor } from "./storage.ts";
 import { time } from "./time.ts";
 import {
   count,
@@ -166,7 +166,7 @@ const settingsOn = (platform: Platform) =>
         "guests fill their memory with caches; QEMU skips untouched pages, and vMotion is assumed to",
       ),
     ),
-    storage: optional(storageOn(platform.storage), "overrides the cluster's `storage`"),
+    storage: optional(storageTypeFor(platform.storage), "overrides the cluster's `storage`"),
     recovery: optional(
       choiceOf(manualChoices(platform)),
       "excludes the group from platform HA: `none` waits for the host, `people` restarts manually",
@@ -213,7 +213,7 @@ function manualChoices({ recovery: { none, people }, manualGroupRecovery = peopl
 export const ASSUMED_DISK = 100e9;
 
 /** Returns the schema type of an instance group on `platform`, with that platform's defaults. */
-export function instancesOn(platform: Platform): Type<InstanceGroupSpec> {
+export function instanceGroupTypeFor(platform: Platform): Type<InstanceGroupSpec> {
   const settings = settingsOn(platform);
   return {
     ...settings,

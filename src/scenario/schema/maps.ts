@@ -1,6 +1,6 @@
 /** The schema types of maps, with fixed keys or with named entries, and their errors for unknown keys. */
 import { parseDocument } from "yaml";
-import { insteadOf } from "../../compat/scenario/old-keys.ts";
+import { replacementForOldKey } from "../../compat/scenario/old-keys.ts";
 import { isMap, mapValues } from "../paths.ts";
 import { type ConfigNode, InvalidValueError, missingSpaceMessage } from "./config-node.ts";
 import { firstClusterName, suggestKey, suggestMap, withCorrectKeys } from "./key-suggestions.ts";
@@ -185,7 +185,7 @@ const OLD_KEY = "this key is from version 0.1.0";
  * if `key` is not from that format or its replacement is not allowed here.
  */
 function oldKey(node: ConfigNode, key: string, value: unknown, settings: Settings): string | undefined {
-  const advice = insteadOf(key, value, firstClusterName(node));
+  const advice = replacementForOldKey(key, value, firstClusterName(node));
   if (advice === undefined) return undefined;
   const { key: word, yaml: text } = advice;
   const message = `${OLD_KEY}; ${advice.text}`;

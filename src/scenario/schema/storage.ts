@@ -190,7 +190,9 @@ const REPLICATED: PlatformDatastore = {
  * Returns the parser and schema for the scenario key `storage`, given the datastores that the platform
  * offers. Example values are `array-1`, `local`, `vsan` and `{ceph: {copies: 3, apart: rack}}`.
  */
-export function storageOn(platformStores: Readonly<Record<string, PlatformDatastore>>): Type<StorageSpec> {
+export function storageTypeFor(
+  platformStores: Readonly<Record<string, PlatformDatastore>>,
+): Type<StorageSpec> {
   const stores: Readonly<Record<string, PlatformDatastore>> = { ...platformStores, replicated: REPLICATED };
   const storeTypes = mapValues(
     stores,

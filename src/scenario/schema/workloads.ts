@@ -12,7 +12,7 @@ import { instancePlaces } from "./places.ts";
 import { podAmount } from "./pod-amounts.ts";
 import { durationOrNever, size } from "./quantities.ts";
 import { type Name, name, names } from "./reference.ts";
-import { storageOn } from "./storage.ts";
+import { storageTypeFor } from "./storage.ts";
 import { time } from "./time.ts";
 import {
   count,
@@ -216,7 +216,10 @@ const settingsOn = ({ storage }: Platform) =>
     start: setting(time, "time from the creation of the containers until the pod is ready"),
     stop: setting(time, "time that a pod takes to terminate", assumed("2s", "the process exits on SIGTERM")),
     failures: setting(failuresOf("instance"), "failure modes of each replica, such as a container crash"),
-    storage: optional(storageOn(storage), "gives each replica a volume; overrides the cluster's `storage`"),
+    storage: optional(
+      storageTypeFor(storage),
+      "gives each replica a volume; overrides the cluster's `storage`",
+    ),
     disk: setting(size, "volume size", assumed("10GB", "a small persistent volume")),
     accessMode: setting(
       word("ReadWriteOnce", "ReadWriteMany"),

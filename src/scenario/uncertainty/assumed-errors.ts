@@ -6,7 +6,11 @@
 import { SITE_FACTORS } from "../../catalog/plausible-ranges.ts";
 import { StateArrays } from "../../kernel/arrays.ts";
 import { Streams } from "../../kernel/streams.ts";
-import { type ErrorSampler, STRATA, stratifiedSample } from "../../statistics/uncertainty/plausible-range.ts";
+import {
+  type ErrorSampler,
+  STRATA_PER_ASSUMPTION,
+  stratifiedSample,
+} from "../../statistics/uncertainty/plausible-range.ts";
 import { errorQuantiles } from "./range.ts";
 
 const strataByRange = new Map<string, Float64Array>();
@@ -21,7 +25,9 @@ export const sampledErrors: ErrorSampler = ({ assumption, errorFactor, isRate })
   return cached(samplesByAssumption, `${assumption} ${range}`, () => {
     const strata = cached(strataByRange, range, () => {
       const at = errorQuantiles(errorFactor, isRate);
-      return Float64Array.from({ length: STRATA }, (_, stratum) => at((stratum + 0.5) / STRATA));
+      return Float64Array.from({ length: STRATA_PER_ASSUMPTION }, (_, stratum) =>
+        at((stratum + 0.5) / STRATA_PER_ASSUMPTION),
+      );
     });
     const streams = new Streams(new StateArrays(), [`assumption|${assumption}`]);
     streams.reseed("", 0);

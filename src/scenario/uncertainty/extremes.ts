@@ -5,7 +5,7 @@
 import { MIN_QUANTILE_LEVEL } from "../../model/uncertainty/uncertain-parameters.ts";
 import { type Resolved, readScenario } from "../load/load.ts";
 import { ScenarioError } from "../load/problems.ts";
-import { type LevelOf, valueAtQuantile } from "./ranges.ts";
+import { type QuantileChooser, valueAtQuantile } from "./ranges.ts";
 
 const ENDS = [MIN_QUANTILE_LEVEL, 1 - MIN_QUANTILE_LEVEL];
 
@@ -27,7 +27,7 @@ export function checkUncertainExtremes(
   const bits = 32 - Math.clz32(inputs.length - 1);
   for (let bit = bits; bit >= 0; bit--) {
     for (const flipped of [0, 1]) {
-      const levelOf: LevelOf = (input) => ENDS[((inputs.indexOf(input) >> bit) & 1) ^ flipped];
+      const levelOf: QuantileChooser = (input) => ENDS[((inputs.indexOf(input) >> bit) & 1) ^ flipped];
       try {
         check(readScenario(asWritten, { levelOf }));
       } catch (error) {

@@ -17,7 +17,7 @@ export interface WrittenRange extends UncertainRange {
 }
 
 /** Returns the quantile, from 0 to 1, at which to sample the uncertain parameter named `input`. */
-export type LevelOf = (input: string) => number;
+export type QuantileChooser = (input: string) => number;
 
 const AS_KEY = /^unknown\s+(.*\.\..*)$/;
 
@@ -32,7 +32,7 @@ const BY_NAME = ["failures", "domains", "hosts", "instances", "people", "service
  * at the quantile that `levelOf` returns. Returns the new scenario, the parameters found, and any problems
  * with them.
  */
-export function substituteRanges(written: RawMap, source: Source, levelOf: LevelOf) {
+export function substituteRanges(written: RawMap, source: Source, levelOf: QuantileChooser) {
   const ranges: WrittenRange[] = [];
   const diagnostics: Diagnostic[] = [];
   const inputs = new Map<string, string>();

@@ -7,7 +7,7 @@ import type { Model } from "../../model/model.ts";
 import { quantileLevelsOf, type WrittenScenario } from "../../model/uncertainty/uncertain-parameters.ts";
 import { log1p } from "../../statistics/numerics/elementary.ts";
 import { parameterSampleOf } from "../../statistics/uncertainty/parameter-samples.ts";
-import { compileFixed } from "../compile/compile.ts";
+import { compileAtChosenValues } from "../compile/compile.ts";
 import { readScenario } from "../load/load.ts";
 import type { WrittenRange } from "./ranges.ts";
 
@@ -64,7 +64,7 @@ function lawsOf(written: WrittenScenario): (LifetimeLaw | undefined)[] | undefin
   if (candidates.length < resolved.ranges.length) return undefined;
   const levelOf = (input: string): number =>
     (1 + candidates.findIndex((law) => law.input === input)) / (3 * candidates.length + 3);
-  const [middle, other] = [resolved, readScenario(written, { levelOf })].map(compileFixed);
+  const [middle, other] = [resolved, readScenario(written, { levelOf })].map(compileAtChosenValues);
   const restOf = (model: Model): string =>
     JSON.stringify(model, (key, value) => (key === "lifetime" && value.kind === EXPONENTIAL ? 0 : value));
   // Give up if clusters may share a team, because the team's load depends on the rates and decides which

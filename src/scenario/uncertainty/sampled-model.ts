@@ -2,7 +2,7 @@
 import type { Model } from "../../model/model.ts";
 import { quantileLevelsOf } from "../../model/uncertainty/uncertain-parameters.ts";
 import { parameterSampleOf } from "../../statistics/uncertainty/parameter-samples.ts";
-import { compileFixed } from "../compile/compile.ts";
+import { compileAtChosenValues } from "../compile/compile.ts";
 import { readScenario } from "../load/load.ts";
 import { sampledLifetimes } from "./rate-samples.ts";
 
@@ -20,6 +20,6 @@ export function sampledModel(model: Model, seed: string, replication: number): M
       processes: model.processes.map((process, i) => ({ ...process, lifetime: lifetimes[i] })),
     };
   const levelOf = (input: string) => quantileLevelsOf(seed, input)[parameterSampleOf(replication)];
-  const sample = compileFixed(readScenario(model.unknowns.written, { levelOf }));
+  const sample = compileAtChosenValues(readScenario(model.unknowns.written, { levelOf }));
   return model.isMetricsOnly ? { ...sample, isMetricsOnly: true } : sample;
 }

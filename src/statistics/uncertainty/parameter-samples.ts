@@ -8,9 +8,9 @@ export const PARAMETER_SAMPLES = 100;
 
 /**
  * The number of subsets into which a run's replications are divided: two ("halves") for each draw of the
- * uncertain parameters. Any `HALVES` consecutive replications include exactly one from each subset.
+ * uncertain parameters. Any `SAMPLE_HALF_COUNT` consecutive replications include exactly one from each subset.
  */
-export const HALVES = 2 * PARAMETER_SAMPLES;
+export const SAMPLE_HALF_COUNT = 2 * PARAMETER_SAMPLES;
 
 /**
  * Returns the index of the parameter sample (the draw of all uncertain parameters) that `replication` uses.
@@ -25,8 +25,8 @@ export function parameterSampleOf(replication: number): number {
  * are omitted.
  */
 export function meansByParameterSampleHalf(values: Float64Array): Float64Array {
-  const sums = new Float64Array(HALVES);
-  for (let i = 0; i < values.length; i++) sums[i % HALVES] += values[i];
+  const sums = new Float64Array(SAMPLE_HALF_COUNT);
+  for (let i = 0; i < values.length; i++) sums[i % SAMPLE_HALF_COUNT] += values[i];
   return meansOfHalves(sums, values.length);
 }
 
@@ -35,7 +35,9 @@ export function meansByParameterSampleHalf(values: Float64Array): Float64Array {
  * subsets ("halves"): its even and its odd replications. `replications` is the run's total count.
  */
 export function meansOfHalves(sums: Float64Array, replications: number): Float64Array {
-  return sums.subarray(0, replications).map((sum, half) => sum / Math.ceil((replications - half) / HALVES));
+  return sums
+    .subarray(0, replications)
+    .map((sum, half) => sum / Math.ceil((replications - half) / SAMPLE_HALF_COUNT));
 }
 
 /**
@@ -43,7 +45,7 @@ export function meansOfHalves(sums: Float64Array, replications: number): Float64
  * sample: its even and its odd replications. `from` holds each row's replication number.
  */
 export function rowsByHalf(from: Float64Array, replications: number): number[][] {
-  const rows = Array.from({ length: Math.min(HALVES, replications) }, (): number[] => []);
-  for (let row = 0; row < from.length; row++) rows[from[row] % HALVES].push(row);
+  const rows = Array.from({ length: Math.min(SAMPLE_HALF_COUNT, replications) }, (): number[] => []);
+  for (let row = 0; row < from.length; row++) rows[from[row] % SAMPLE_HALF_COUNT].push(row);
   return rows;
 }

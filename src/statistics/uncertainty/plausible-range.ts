@@ -4,7 +4,7 @@
  * simulating again.
  */
 import { shuffled } from "../sensitivity/latin-hypercube.ts";
-import { meanOfShorter, type Race } from "./race.ts";
+import { type CompetingDurations, meanOfShorter } from "./race.ts";
 
 /** A setting whose value is assumed. */
 export interface RangedValue {
@@ -35,7 +35,7 @@ export interface RangedValue {
 type Proportions = readonly { readonly setting: number; readonly share: number }[];
 
 /** How a frequency or duration depends on assumed settings. */
-export type Dependence = Proportions | Race;
+export type Dependence = Proportions | CompetingDurations;
 
 /** Returns the factor by which a quantity changes if each setting is multiplied as given. */
 function scaleOf(dependence: Dependence, multiplierOf: (setting: number) => number): number {
@@ -101,16 +101,16 @@ export type ErrorSampler = (value: RangedValue) => Float64Array;
  * The number of values sampled for each assumption. The assumption's distribution is divided into this many
  * equally likely strata, and each value is the midpoint of one.
  */
-export const STRATA = 200;
+export const STRATA_PER_ASSUMPTION = 200;
 /** The number of joint samples of all assumptions. Each stratum occurs equally often. */
-const SAMPLES = 20 * STRATA;
+const SAMPLES = 20 * STRATA_PER_ASSUMPTION;
 
 /**
  * Returns one value per joint sample of the assumptions. Each value in `strata` occurs equally often, in a
  * random order that is drawn with `uniform`.
  */
 export function stratifiedSample(strata: Float64Array, uniform: () => number): Float64Array {
-  return Float64Array.from(shuffled(SAMPLES, uniform), (sample) => strata[sample % STRATA]);
+  return Float64Array.from(shuffled(SAMPLES, uniform), (sample) => strata[sample % STRATA_PER_ASSUMPTION]);
 }
 
 /** Returns the share of the downtime that would vanish if all assumed values were zero. */

@@ -19,7 +19,7 @@ export interface ScaledTime {
  * shorter wins. Each is a sum of times with the longest term first. Only that term is treated as random; the
  * others contribute their means.
  */
-export interface Race {
+export interface CompetingDurations {
   readonly rivals: readonly [readonly ScaledTime[], readonly ScaledTime[]];
 }
 
@@ -27,7 +27,10 @@ export interface Race {
  * Returns the mean of the shorter of the race's two durations, after multiplying each setting by
  * `multiplierOf(setting)`.
  */
-export function meanOfShorter({ rivals }: Race, multiplierOf: (setting: number) => number): number {
+export function meanOfShorter(
+  { rivals }: CompetingDurations,
+  multiplierOf: (setting: number) => number,
+): number {
   const scaleOf = ({ setting }: ScaledTime): number => (setting < 0 ? 1 : multiplierOf(setting));
   const [a, b] = rivals.map(([longest, ...others]) => ({
     values: longest.quantiles,

@@ -6,7 +6,7 @@ import { accessSync, constants, mkdtempSync, readdirSync, rmSync } from "node:fs
 import { join } from "node:path";
 import { finalName } from "../atomic-file.ts";
 import { ResultsError, withFileErrorContext } from "../results-error.ts";
-import { REQUEST_FILE, RUN_FILE, SOURCE_FILE, TABLE_FILES, UNFINISHED } from "../run-folder.ts";
+import { REQUEST_FILE, RUN_FILE, SOURCE_FILE, TABLE_FILES, UNFINISHED_FOLDER } from "../run-folder.ts";
 import { replaceBatchFiles, whyNoBatchIn } from "./batch-files.ts";
 import { CHECKPOINT_NAME } from "./checkpoint-file.ts";
 import { entryExists, isFolder, makeFolders, removeIfEmpty } from "./entries.ts";
@@ -37,7 +37,7 @@ export class Output {
   private constructor(folder: string, lock: Lock, replace: typeof replaceResult) {
     this.#replace = replace;
     this.folder = folder;
-    this.unfinished = join(folder, UNFINISHED);
+    this.unfinished = join(folder, UNFINISHED_FOLDER);
     this.replaces = entryExists(join(folder, RUN_FILE));
     this.#lock = lock;
   }
@@ -48,7 +48,7 @@ export class Output {
    */
   static async open(folder: string, purpose: LockPurpose, variants: readonly string[] = []): Promise<Output> {
     createRunFolder(folder, variants);
-    return new Output(folder, await Lock.take(join(folder, UNFINISHED), purpose), replaceResult);
+    return new Output(folder, await Lock.take(join(folder, UNFINISHED_FOLDER), purpose), replaceResult);
   }
 
   /** Like `open`, but for a batch, which replaces only its own files and leaves all subfolders alone. */
@@ -56,10 +56,10 @@ export class Output {
     makeFolders(folder);
     const reason = whyNoBatchIn(folder);
     if (reason !== undefined) throw new ResultsError(reason);
-    const unfinished = join(folder, UNFINISHED);
+    const unfinished = join(folder, UNFINISHED_FOLDER);
     withFileErrorContext(folder, "written", () => {
       accessSync(folder, constants.W_OK);
-      if (entryExists(unfinished)) checkSubfolder(folder, UNFINISHED);
+      if (entryExists(unfinished)) checkSubfolder(folder, UNFINISHED_FOLDER);
     });
     return new Output(folder, await Lock.take(unfinished, purpose), replaceBatchFiles);
   }
@@ -127,7 +127,7 @@ function refusal(what: string): ResultsError {
 function checkSubfolder(folder: string, name: string): void {
   const path = join(folder, name);
   if (!isFolder(path)) throw refusal(`${path} must be a folder, but is a symbolic link or a file`);
-  if (name !== UNFINISHED) checkReplaceable(path, []);
+  if (name !== UNFINISHED_FOLDER) checkReplaceable(path, []);
   else if (!readdirSync(path).every(belongsInUnfinished))
     throw refusal(`${path} contains files that quorate did not write`);
 }
@@ -135,7 +135,7 @@ function checkSubfolder(folder: string, name: string): void {
 function checkReplaceable(folder: string, variants: readonly string[]): void {
   if (storedCommand(folder) === "batch") throw new ResultsError(occupiedMessage(folder, "batch"));
   const entries = readdirSync(folder);
-  const subfolders = [UNFINISHED, ...variants].filter((name) => entries.includes(name));
+  const subfolders = [UNFINISHED_FOLDER, ...variants].filter((name) => entries.includes(name));
   for (const name of subfolders) checkSubfolder(folder, name);
   // Leftovers are the files that an unfinished run may have written. A scenario.yaml is not one, because it
   // may be the user's own file.

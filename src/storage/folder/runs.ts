@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { ResultsError, withFileErrorContext } from "../results-error.ts";
-import { REQUEST_FILE, RUN_FILE, UNFINISHED } from "../run-folder.ts";
+import { REQUEST_FILE, RUN_FILE, UNFINISHED_FOLDER } from "../run-folder.ts";
 import { entryExists, isFolder } from "./entries.ts";
 import { checksummedFiles } from "./replace.ts";
 
@@ -13,7 +13,7 @@ import { checksummedFiles } from "./replace.ts";
 export function runSubfolders(folder: string): string[] | undefined {
   const holdsRun = (name: string) => entryExists(join(folder, name, RUN_FILE));
   if (holdsRun("")) return undefined;
-  if (entryExists(join(folder, UNFINISHED, REQUEST_FILE)))
+  if (entryExists(join(folder, UNFINISHED_FOLDER, REQUEST_FILE)))
     throw new ResultsError(`${folder} contains an unfinished run; complete it with quorate resume`);
   if (!existsSync(join(folder, "/")))
     throw new ResultsError(`${folder} is not a folder; specify the results folder of a run`);

@@ -1,6 +1,6 @@
 /** Identifies the command that wrote a results folder, without verifying the results. */
 import { join } from "node:path";
-import { REQUEST_FILE, RUN_FILE, UNFINISHED } from "../run-folder.ts";
+import { REQUEST_FILE, RUN_FILE, UNFINISHED_FOLDER } from "../run-folder.ts";
 import { textOfFile } from "./entries.ts";
 
 const CONTENTS: Readonly<Record<string, string>> = {
@@ -18,7 +18,7 @@ const CONTENTS: Readonly<Record<string, string>> = {
  * undefined if the folder has no readable result.
  */
 export function storedCommand(folder: string): string | undefined {
-  for (const file of [RUN_FILE, REQUEST_FILE, join(UNFINISHED, REQUEST_FILE)]) {
+  for (const file of [RUN_FILE, REQUEST_FILE, join(UNFINISHED_FOLDER, REQUEST_FILE)]) {
     try {
       const stored = JSON.parse(textOfFile(join(folder, file)));
       const { command } = stored.request ?? stored;

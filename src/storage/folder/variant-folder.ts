@@ -1,7 +1,7 @@
 import { safeFileName } from "../file-name.ts";
-import { RUN_FILES, SOURCE_FILE, UNFINISHED } from "../run-folder.ts";
+import { RUN_FILES, SOURCE_FILE, UNFINISHED_FOLDER } from "../run-folder.ts";
 
-const RESERVED_NAMES = [...RUN_FILES, SOURCE_FILE, UNFINISHED].map((name) => name.toLowerCase());
+const RESERVED_NAMES = [...RUN_FILES, SOURCE_FILE, UNFINISHED_FOLDER].map((name) => name.toLowerCase());
 
 /**
  * Returns the name of a variant's subfolder in a comparison, avoiding the names that quorate uses for other

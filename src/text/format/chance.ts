@@ -1,6 +1,6 @@
 /** Formats chances and rates that can be far too small for a percentage, such as those of losing data. */
 import type { Estimate, Formatted } from "./estimate.ts";
-import { CHANCE_MIN, formatRoughInterval, formatRoughValue, PERCENT, PLAIN, type Scale } from "./rough.ts";
+import { CHANCE_MIN, formatRoughInterval, formatRoughValue, PERCENT, type Scale, UNITLESS } from "./rough.ts";
 
 /**
  * Formats a chance as `2.4 %` or `1.2e-7 %` with its interval. An estimate of 0 gives "none seen" and a
@@ -14,7 +14,7 @@ export function formatRareChance(chance: Estimate): Formatted {
 
 /** Formats a number of events per year as `0.024` or `1.2e-9` with its interval. */
 export function formatRareRate(rate: Estimate): Formatted {
-  return formatRare(rate, PLAIN, 10 * CHANCE_MIN);
+  return formatRare(rate, UNITLESS, 10 * CHANCE_MIN);
 }
 
 /**

@@ -17,7 +17,7 @@ export const TIME: Scale = (seconds) => {
   return seconds < 3 * DAY ? [seconds / HOUR, " h"] : [seconds / DAY, " d"];
 };
 
-export const PLAIN: Scale = (value) => [value, ""];
+export const UNITLESS: Scale = (value) => [value, ""];
 
 export const PERCENT: Scale = (share) => [100 * share, " %"];
 

@@ -16,11 +16,11 @@ import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import { confinedInstances } from "../capacity.ts";
 import { SinglePoints } from "../single-points/single-points.ts";
-import type { FailureBasis } from "../wording/overload-catalog.ts";
+import type { ReasonToSurvive } from "../wording/overload-catalog.ts";
 import type { NeededParts } from "./needed-parts.ts";
 
 export interface DesignFailure extends TestedFailure {
-  readonly basis: FailureBasis;
+  readonly basis: ReasonToSurvive;
   /** The names of the lost components as one phrase, which is empty for normal operation. */
   readonly name: string;
   /** The hosts that the failure takes out of service. */
@@ -90,7 +90,7 @@ class Site {
     return this.#dependents.get(kind === "domain" ? index : this.#model.domains.length + index) ?? [];
   }
 
-  failure(basis: FailureBasis, points: DesignFailure["points"]): DesignFailure {
+  failure(basis: ReasonToSurvive, points: DesignFailure["points"]): DesignFailure {
     const { hosts, domains } = this.#model;
     const names = points.map(({ kind, index }) => (kind === "host" ? hosts : domains)[index].name);
     const lost = new Set(points.flatMap((point) => this.hostsOf(point)));

@@ -10,11 +10,11 @@ import type { Model } from "../../model/model.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { nodesFor } from "../kubernetes/pod-clusters.ts";
 import { VmMoves } from "../kubernetes/vm-moves.ts";
-import { preventedBy, type RuleAdvice } from "./rule-advice.ts";
+import { adviceToSetRules, type RuleAdvice } from "./rule-advice.ts";
 import { type FailurePoint, SinglePoints } from "./single-points.ts";
 
 /** The helper functions that `PodRules` borrows from `PreventiveRules`, which gives the advice for VMs. */
-export interface RuleVocabulary {
+export interface RuleAdviceHelpers {
   /** Returns the key of an instance group in the scenario. */
   readonly keyOf: (group: number) => string;
   readonly sizeOf: (group: number) => number;
@@ -39,11 +39,11 @@ const UNTIL_MOVED = "which holds only until a VM moves";
  */
 export class PodRules {
   readonly #model: Model;
-  readonly #words: RuleVocabulary;
+  readonly #words: RuleAdviceHelpers;
   readonly #moves: VmMoves;
   readonly #points: SinglePoints;
 
-  constructor(model: Model, words: RuleVocabulary) {
+  constructor(model: Model, words: RuleAdviceHelpers) {
     this.#model = model;
     this.#words = words;
     this.#moves = new VmMoves(model);
@@ -78,20 +78,24 @@ export class PodRules {
     const covered = isNode ? nodes.length : this.#fewestCovered(nodes, point);
     const forPods = suffices(covered) ? this.#podRule(group, key, covered) : undefined;
     if (isNode || vmGroups.every((each) => each === undefined))
-      return forPods === undefined ? undefined : preventedBy(forPods);
+      return forPods === undefined ? undefined : adviceToSetRules(forPods);
     const [vms] = vmGroups;
     const forVms =
       vmGroups.length === 1
         ? this.#vmRules(group, vms as number, nodes, point, available, tolerated)
         : undefined;
     if (forVms !== undefined)
-      return preventedBy(forPods === undefined ? forVms : `${forVms}. Or set ${forPods}, ${UNTIL_MOVED}`);
-    if (forPods !== undefined) return preventedBy(`${forPods}, ${UNTIL_MOVED}`);
+      return adviceToSetRules(
+        forPods === undefined ? forVms : `${forVms}. Or set ${forPods}, ${UNTIL_MOVED}`,
+      );
+    if (forPods !== undefined) return adviceToSetRules(`${forPods}, ${UNTIL_MOVED}`);
     // The nodes cover too few domains for a rule on the pods, so the VMs must be spread first.
     const withSpread = this.#podRule(group, key, Math.min(available, nodes.length));
     if (vmGroups.length > 1 || withSpread === undefined || this.#words.sizeOf(vms as number) > nodes.length)
       return undefined;
-    return preventedBy(`${this.#vmRule(vms as number, point, available)} and ${withSpread}, ${UNTIL_MOVED}`);
+    return adviceToSetRules(
+      `${this.#vmRule(vms as number, point, available)} and ${withSpread}, ${UNTIL_MOVED}`,
+    );
   }
 
   /**

@@ -5,7 +5,7 @@ import { hostsForInstances } from "../../model/structure/host-roles.ts";
 import { locationsOf, withEnclosing } from "../../scenario/compile/domains/domain-graph.ts";
 import { fewestFatalLosses, type RedundantGroup } from "./fatal-losses.ts";
 import { PodRules } from "./pod-rules.ts";
-import { preventedBy, type RuleAdvice } from "./rule-advice.ts";
+import { adviceToSetRules, type RuleAdvice } from "./rule-advice.ts";
 import type { FailurePoint } from "./single-points.ts";
 
 export class PreventiveRules {
@@ -92,7 +92,7 @@ export class PreventiveRules {
     );
     const rule =
       members.length <= places && !keepsApart ? `apart: ${level}` : `spread: {over: ${level}, strict: true}`;
-    return preventedBy([...innerRules, `${rule} on ${this.#keyOf(group)}`].join(" and "));
+    return adviceToSetRules([...innerRules, `${rule} on ${this.#keyOf(group)}`].join(" and "));
   }
 
   /**

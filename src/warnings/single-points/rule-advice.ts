@@ -8,6 +8,6 @@ export interface RuleAdvice {
 }
 
 /** Returns the advice to set `rules`, which is the text of one or more placement rules. */
-export function preventedBy(rules: string): RuleAdvice {
+export function adviceToSetRules(rules: string): RuleAdvice {
   return { advice: `To prevent this, set ${rules}.`, fix: "rule" };
 }

@@ -7,7 +7,7 @@ import type { SampledPlacement } from "../../engine/failure-tests/sampled-placem
 import type { Requirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
 import type { Part } from "../../model/services.ts";
-import { singlePointsOfTerms, vitalTerms } from "../../model/structure/terms.ts";
+import { requirementsOfRunningInstances, singlePointsOfTerms } from "../../model/structure/terms.ts";
 import { KINDS } from "../../scenario/schema/kinds.ts";
 
 /**
@@ -115,7 +115,9 @@ export class SinglePoints {
   }
 
   #unmetBy(requirements: readonly Requirement[], disks: boolean): FailurePoint[] {
-    const terms = vitalTerms(requirements.filter(({ effect }) => disks || effect !== "stall"));
+    const terms = requirementsOfRunningInstances(
+      requirements.filter(({ effect }) => disks || effect !== "stall"),
+    );
     return singlePointsOfTerms(terms, ({ index }) => this.ofDomain(index));
   }
 }

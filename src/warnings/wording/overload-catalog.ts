@@ -7,8 +7,8 @@ import { nameList } from "../../text/format/name-list.ts";
 type Names = readonly string[];
 
 /** The reasons why a design is expected to survive a failure. `none` stands for normal operation. */
-export const FAILURE_BASES = ["domain", "script", "reserve", "host", "none"] as const;
-export type FailureBasis = (typeof FAILURE_BASES)[number];
+export const REASONS_TO_SURVIVE = ["domain", "script", "reserve", "host", "none"] as const;
+export type ReasonToSurvive = (typeof REASONS_TO_SURVIVE)[number];
 
 /**
  * The peak demand and the capacity of a cluster, or of one host if `host` is set. Only the fields of the
@@ -25,7 +25,7 @@ export interface ShortageFigures {
 }
 
 export interface OverloadFigures extends ShortageFigures {
-  readonly basis: FailureBasis;
+  readonly basis: ReasonToSurvive;
   /** The names of the lost hosts or domains as one phrase, which is empty for normal operation. */
   readonly lost: string;
   /** The number of physical hosts that the failure takes out of service. */

@@ -17,7 +17,7 @@ export interface VmMoveFigures {
   readonly moved_by: string;
 }
 
-export const POD_SETTINGS = {
+export const POD_WARNINGS = {
   "agent-behind-service": {
     description: "A workload needs a DaemonSet through a service, whatever the node.",
     message: ([workload, agent]: readonly string[]) =>

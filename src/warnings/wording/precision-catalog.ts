@@ -2,7 +2,7 @@
 
 import { formatCount, pluralize } from "../../text/format/format.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import { formatRoughValue, PLAIN, TIME } from "../../text/format/rough.ts";
+import { formatRoughValue, TIME, UNITLESS } from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
 
 /** The precision of some services, as relative half-widths of the confidence intervals of their downtime. */
@@ -130,7 +130,7 @@ function unseenFailureText(services: readonly string[], figures: UnseenFigures):
   const replications = `--replications ${BigInt(needed)} or more${designs === "selected" ? " without --select" : ""}`;
   return (
     `${nameList(services, NAMES_MAX, " and ")}: ${subject} saw no ${outage} from "${cause}", which is expected ` +
-    `about once in ${formatRoughValue(interval_s / YEAR, PLAIN)} y. ${culprit} could add up to ${formatRoughValue(downtime_per_year_s, TIME)} a year, so the ` +
+    `about once in ${formatRoughValue(interval_s / YEAR, UNITLESS)} y. ${culprit} could add up to ${formatRoughValue(downtime_per_year_s, TIME)} a year, so the ` +
     `interval is widened. ${method === "requested" ? "Omit --method plain, or use" : "Use"} ${replications}.`
   );
 }

@@ -2,7 +2,7 @@
 
 type Names = readonly string[];
 
-export const SITE_SETTINGS = {
+export const SITE_WARNINGS = {
   "guessed-quorum-kind": {
     description: "A quorum of unknown kind gets the timings of etcd.",
     message: ([service, ...members]: Names, { quorum, fix }: { quorum: string; fix?: "primary" }) =>
@@ -63,7 +63,7 @@ export const SITE_SETTINGS = {
   },
 };
 
-export interface SharedPoint {
+export interface StorageSinglePointFigures {
   readonly points: number;
   readonly probability: number;
   /**
@@ -76,18 +76,18 @@ export interface SharedPoint {
 export const STORAGE_SINGLE_POINTS = {
   "witness-in-data-site": {
     description: "A witness fails together with one side of its datastore.",
-    message: ([point, datastore]: Names, { relation }: SharedPoint) =>
+    message: ([point, datastore]: Names, { relation }: StorageSinglePointFigures) =>
       `${point} ${relation} both the witness and one side of ${datastore}, so its loss takes two of three ` +
       `votes. ${relation === "holds" ? "Move the witness to a third location" : "Make the witness independent of it"}.`,
   },
   "copies-in-one-site": {
     description: "Both sides of a datastore fail together.",
-    message: ([point, datastore]: Names, { relation }: SharedPoint) =>
+    message: ([point, datastore]: Names, { relation }: StorageSinglePointFigures) =>
       `${point} is a single point of failure: it ${relation} both sides of ${datastore}.`,
   },
   "mirror-without-witness": {
     description: "Only people can fail over from the preferred array.",
-    message: ([preferred, datastore, other]: Names, _: Omit<SharedPoint, "relation">) =>
+    message: ([preferred, datastore, other]: Names, _: Omit<StorageSinglePointFigures, "relation">) =>
       `${preferred} is a single point of failure for ${datastore}: without a witness, ${other} does not take ` +
       "over by itself.",
   },

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { list } from "../../../bench/inputs/site.ts";
 import { combinedOutcome, verdictOf } from "../../../src/analysis/whatif/combine.ts";
-import { harmFindings } from "../../../src/analysis/whatif/harms.ts";
+import { outageFindings } from "../../../src/analysis/whatif/harms.ts";
 import { whatif } from "../../../src/api/whatif.ts";
 import { useImport } from "../../unit/import/imported.ts";
 import { HOST, NODES, object, REQUIRED, requesting, selecting } from "../../unit/import/manifests.ts";
@@ -58,7 +58,7 @@ test.each([
         stalled: new Set(hasStalled ? [0] : []),
       },
     };
-    expect(harmFindings(probe).map(({ kind }) => kind)).toEqual(kinds);
+    expect(outageFindings(probe).map(({ kind }) => kind)).toEqual(kinds);
   },
 );
 

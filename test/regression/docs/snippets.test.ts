@@ -1,6 +1,6 @@
 /** The scenario syntax in the manual, and in the comments of the bundled scenarios, is valid. */
 import { expect, test } from "vitest";
-import { insteadOf } from "../../../src/compat/scenario/old-keys.ts";
+import { replacementForOldKey } from "../../../src/compat/scenario/old-keys.ts";
 import { codeBlocksIn, codeSpansIn, filesIn, PAGES, type Page, UPGRADE_PAGES } from "./markdown.ts";
 import { isSnippet, SCENARIO_WORDS, snippetErrors } from "./snippet-checker.ts";
 
@@ -68,7 +68,7 @@ const OLD_KEYS = namesIn(filesIn("src/compat/scenario/grammar", /\.ts$/), /\b(\w
 
 /** Whether `quorate validate` reports the word as a key of 0.1.0. */
 function isReplacedKey(word: string): boolean {
-  return insteadOf(word, "") !== undefined;
+  return replacementForOldKey(word, "") !== undefined;
 }
 
 /** The comments of each bundled YAML file, as a page. */

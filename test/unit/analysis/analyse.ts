@@ -1,7 +1,7 @@
 /** Test helpers that run a contingency analysis in this process, without worker threads. */
 
 import { ContingencyRecord, type ServiceContingencies } from "../../../src/analysis/contingency/record.ts";
-import { setsOf } from "../../../src/analysis/contingency/sets.ts";
+import { failureCombinations } from "../../../src/analysis/contingency/sets.ts";
 import {
   type Candidate,
   type CandidateKind,
@@ -37,7 +37,7 @@ export function analyse(
   const batches = Array.from({ length: size + 1 }, (_, setSize) =>
     simulator.run({
       size: setSize,
-      sets: Int32Array.from([...setsOf(candidates.length, setSize, timing.apart > 0)].flat()),
+      sets: Int32Array.from([...failureCombinations(candidates.length, setSize, timing.apart > 0)].flat()),
     }),
   );
   for (const batch of batches) record.add(batch);

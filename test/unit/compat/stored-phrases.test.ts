@@ -11,11 +11,11 @@ import {
   widenedByMargins,
 } from "../../../src/metrics/definitions/service/lasting-margins.ts";
 import {
-  isFromUnforced,
+  isFromUnforcedYears,
   markedAsUnforced,
   widenedToCoverUnforced,
 } from "../../../src/metrics/definitions/service/pooling.ts";
-import { markedAsUnseen } from "../../../src/metrics/definitions/service/unseen-failures.ts";
+import { markWidenedForUnseenFailures } from "../../../src/metrics/definitions/service/unseen-failures.ts";
 import { unvaryingInterval } from "../../../src/statistics/availability.ts";
 
 const PLAIN = {
@@ -50,7 +50,7 @@ test.each([
   ["lasting effect", widenedByMargins(PLAIN, { below: 0, above: 0.1 })],
   ["rule of three", withUnseenBound(PLAIN, 0.5)],
   ["unforced years", markedAsUnforced(PLAIN)],
-  ["unseen failures", markedAsUnseen(PLAIN)],
+  ["unseen failures", markWidenedForUnseenFailures(PLAIN)],
   ["unvarying", unvaryingInterval(0.5, 10, 0.95)],
 ])("the qualifier %s survives being stored", (qualifier, { method, qualifiers }) => {
   expect([qualifiers, fieldsInStoredMethod(method).qualifiers]).toEqual([[qualifier], [qualifier]]);
@@ -68,7 +68,7 @@ test("decisions on a fresh estimate do not depend on the wording of its method",
     ...markedAsUnforced(widenedByMargins(PLAIN, { below: 0, above: 0.1 })),
     method: "Other words",
   };
-  expect([isFromUnforced(reworded), isWidenedForLastingEffects(reworded)]).toEqual([true, true]);
+  expect([isFromUnforcedYears(reworded), isWidenedForLastingEffects(reworded)]).toEqual([true, true]);
 });
 
 test.each([

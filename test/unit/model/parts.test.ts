@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { flatten } from "../../../src/model/lists.ts";
-import { causeNames, engineCause, Parts, partNames } from "../../../src/model/parts.ts";
+import { builtInCauseIndex, causeNames, Parts, partNames } from "../../../src/model/parts.ts";
 import { failure, modelOf, vms, vsphere } from "../../behaviour/timelines/scenario-builders.ts";
 import { DAY } from "../../behaviour/timelines/test-timeline.ts";
 
@@ -48,7 +48,7 @@ describe("components", () => {
     const causes = causeNames(model);
     expect(new Set(causes).size).toBe(causes.length);
     for (const cause of ["maintenance", "rebalancing", "not yet started", "warning"] as const) {
-      expect(causes[engineCause(model, cause)]).toBe(cause);
+      expect(causes[builtInCauseIndex(model, cause)]).toBe(cause);
     }
     expect(causes[model.processes[0].cause]).toBe("feed loss");
     expect(causes[model.commonCauses[0].cause]).toBe("host crash, shock");

@@ -8,7 +8,7 @@ import { needsOf, tightestConditionOf } from "../../../src/playground/margin.ts"
 import { type PlaygroundDesign, PlaygroundSimulator } from "../../../src/playground/simulator.ts";
 import type { PictureView } from "../../../src/report/topology/part.tsx";
 import { Picture } from "../../../src/report/topology/picture.tsx";
-import { planOf, primaryOf } from "../../../src/report/topology/plan.ts";
+import { layOutSite, primaryOf } from "../../../src/report/topology/plan.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 
 const REPLICATION = { seed: "1", replication: 0 };
@@ -48,7 +48,7 @@ services:
 `;
 
 const model = compile(parseScenario(METRO, "t.yaml"));
-const plan = planOf(model);
+const plan = layOutSite(model);
 const POSTGRES = model.services.findIndex(({ name }) => name === "postgres");
 
 /** Returns the picture's state at `time`, in seconds, if the `failed` components are down from 1 h to 5 h. */

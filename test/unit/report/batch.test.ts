@@ -11,7 +11,7 @@ import { type BatchData, readBatchData } from "../../../src/report/read/batch.ts
 import { batchDocument } from "../../../src/report/views/batch/page.ts";
 import { batchRows, batchSummary } from "../../../src/report/views/batch/summary.ts";
 import { commandsForBatch } from "../../../src/report/views/commands.ts";
-import { severalOutput } from "../../../src/report/views/compare/output.ts";
+import { severalRunsOutput } from "../../../src/report/views/compare/output.ts";
 import { runInto } from "./write-run.ts";
 
 const STYLE = { width: 80, colors: picocolors.createColors(false) };
@@ -51,7 +51,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 function terminalText(indexes: readonly number[], notRun: readonly string[]): string {
   const finished = indexes.map((i) => ({ ...batch.finished[i], replaced: false }));
-  const document = severalOutput(
+  const document = severalRunsOutput(
     { title: "Batch", finished, differences: [], notRun, folder: "out" },
     [],
     {},

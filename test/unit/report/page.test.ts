@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { parseHTML } from "linkedom";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Difference } from "../../../src/analysis/compare/comparison.ts";
-import { policyHash, readBundle } from "../../../src/report/bundles.ts";
+import { contentSecurityHash, readBundle } from "../../../src/report/bundles.ts";
 import { type Blocks, withNoBreakSpaces } from "../../../src/report/document/document.ts";
 import { renderHtml } from "../../../src/report/document/html.tsx";
 import { readResults } from "../../../src/report/read/results.ts";
@@ -78,7 +78,7 @@ describe.each(["run", "comparison"] as const)("the page of a %s", (kind) => {
     const script = readBundle("tables.js");
     const policy = document.querySelector("meta[http-equiv=Content-Security-Policy]");
     expect(policy?.getAttribute("content")).toBe(
-      `default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src ${policyHash(script)}`,
+      `default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src ${contentSecurityHash(script)}`,
     );
     expect([...document.querySelectorAll("script")].map(({ textContent }) => textContent)).toEqual([script]);
     expect(document.querySelectorAll("style").length).toBeGreaterThan(0);

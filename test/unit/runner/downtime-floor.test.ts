@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
 import { negligibleDowntimeForSlo } from "../../../src/engine/rare-events/downtime-floor.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
-import { chooseSampling, negligibleAmong } from "../../../src/runner/method.ts";
+import { chooseSampling, negligibleDowntimeFlags } from "../../../src/runner/method.ts";
 import { DEFAULT_PRECISION_GOAL } from "../../../src/runner/precision.ts";
 import { decidingEstimates } from "../../../src/runner/slo-intervals.ts";
 import { ciTest } from "../../support/cases.ts";
@@ -52,7 +52,7 @@ test.each([
     [true, false],
   ],
 ])("of designs at %j times their floor, %j are negligible", (ratios, flags) => {
-  expect(negligibleAmong(ratios)).toEqual(flags);
+  expect(negligibleDowntimeFlags(ratios)).toEqual(flags);
 });
 
 async function setupsOf(...models) {

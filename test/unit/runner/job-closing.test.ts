@@ -6,7 +6,7 @@ import { Job } from "../../../src/runner/checkpoints/job.ts";
 import { type Request, requestHead } from "../../../src/runner/checkpoints/request.ts";
 import { LOCK_NAME } from "../../../src/storage/folder/lock.ts";
 import { ResultsError } from "../../../src/storage/results-error.ts";
-import { UNFINISHED } from "../../../src/storage/run-folder.ts";
+import { UNFINISHED_FOLDER } from "../../../src/storage/run-folder.ts";
 
 const REQUEST: Request = {
   ...requestHead("0.0.0", "run", []),
@@ -30,7 +30,7 @@ test.each([
   async (_, error, isEmpty, message) => {
     const folder = mkdtempSync(join(tmpdir(), "quorate-job-"));
     onTestFinished(() => rmSync(folder, { recursive: true }));
-    const locks = () => readdirSync(join(folder, UNFINISHED)).filter((name) => LOCK_NAME.test(name));
+    const locks = () => readdirSync(join(folder, UNFINISHED_FOLDER)).filter((name) => LOCK_NAME.test(name));
     const job = await Job.open(REQUEST, { folder });
     expect(locks()).toHaveLength(1);
     vi.spyOn(job.checkpoints, "isEmpty", "get").mockReturnValue(isEmpty);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { engineCause } from "../../../src/model/parts.ts";
+import { builtInCauseIndex } from "../../../src/model/parts.ts";
 import { incidentsWithoutRoutine } from "../../../src/runner/routine-incidents.ts";
 import { rowsOf } from "../../../src/tables/batch-rows.ts";
 import { ColumnLog } from "../../../src/tables/column-log.ts";
@@ -27,7 +27,7 @@ test("keeps a routine incident only if it took something down, or if a causal ch
     const row = log.add();
     log.columns.replication[row] = replication;
     log.columns.incident[row] = incident;
-    log.columns.cause[row] = engineCause(model, CAUSES[incident] ?? "rebalancing");
+    log.columns.cause[row] = builtInCauseIndex(model, CAUSES[incident] ?? "rebalancing");
   };
   for (let incident = 0; incident <= 8; incident++) add(incidents, 0, incident);
   incidents.columns.recovery_s.set([0, 2, Number.NaN, 0, 0, 0, 0, 0, 0]);

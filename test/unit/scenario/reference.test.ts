@@ -16,7 +16,7 @@ import { KINDS } from "../../../src/scenario/schema/kinds.ts";
 import { scenario } from "../../../src/scenario/schema/scenario.ts";
 import { scriptEventType } from "../../../src/scenario/schema/script.ts";
 import { DATA_KEYS } from "../../../src/scenario/schema/service-data.ts";
-import { storageOn } from "../../../src/scenario/schema/storage.ts";
+import { storageTypeFor } from "../../../src/scenario/schema/storage.ts";
 import { type Settings, shortText, type Type } from "../../../src/scenario/schema/type.ts";
 import { expectGenerated } from "../../support/generated-files.ts";
 
@@ -100,7 +100,7 @@ test("the section on two sites describes each key of failover, backup and stretc
     Object.keys(DATA_KEYS[key].type.settings ?? {}).map((each) => `${key}.${each}`);
   const stores = { ...vsphere.storage, ...proxmox.storage };
   const storageKeys = [
-    ...JSON.stringify(storageOn(stores).schema).matchAll(/"(\w+)":\{[^{]*"description"/g),
+    ...JSON.stringify(storageTypeFor(stores).schema).matchAll(/"(\w+)":\{[^{]*"description"/g),
   ].map(([, key]) => key);
   for (const key of ["between", "primary", "standbys"]) expect(section).toContain(`\`${key}\``);
   const keys = [...keysIn("failover"), ...keysIn("backup"), ...storageKeys];

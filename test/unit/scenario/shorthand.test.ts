@@ -1,6 +1,6 @@
 /** Shorthand forms mean the same as their long forms, and surprising defaults are reported in notes. */
 import { expect, test } from "vitest";
-import { compile, notesOn, parseScenario, parseVariants } from "../../../src/scenario/index.ts";
+import { compile, notesOnDefaults, parseScenario, parseVariants } from "../../../src/scenario/index.ts";
 
 const model = (text: string, changes = {}) => compile(parseScenario(text, "s.yaml", changes));
 
@@ -46,7 +46,7 @@ test("an override can change an entry that is written in shorthand", () => {
 
 const notes = (text: string) => {
   const [base, ...variants] = parseVariants(text, "s.yaml");
-  return notesOn(base, variants);
+  return notesOnDefaults(base, variants);
 };
 
 test("a note lists the instance groups that use the default size, because capacity depends on it", () => {

@@ -6,7 +6,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { POINT } from "../../../src/analysis/sweep/tables.ts";
+import { POINT_COLUMN } from "../../../src/analysis/sweep/tables.ts";
 import { COMPONENT, deprecatedColumns } from "../../../src/compat/storage/old-columns.ts";
 import { COST_ITEMS, DOWNTIME_COST, ITEM_TOTALS } from "../../../src/metrics/definitions/cost.ts";
 import type { MetricCatalog, MetricFamily } from "../../../src/metrics/definitions/metric.ts";
@@ -69,7 +69,9 @@ function tableSection(table: Table): string {
   const specific = [
     ...table.columns.filter((column) => !COMMON.includes(column)),
     ...(table === OUTAGES ? [DOWNTIME_PER_YEAR] : []),
-    ...(table === DESIGNS ? [{ ...POINT, description: `${POINT.description} Only in a sweep.` }, INPUT] : []),
+    ...(table === DESIGNS
+      ? [{ ...POINT_COLUMN, description: `${POINT_COLUMN.description} Only in a sweep.` }, INPUT]
+      : []),
   ];
   const shares = common.length === 0 ? "" : `Common columns: ${nameList(common)}.\n\n`;
   return `${table.description}\n\n${shares}${columnsTable(specific)}`;

@@ -7,7 +7,11 @@ import { describe, expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { cutSetsFor } from "../../../src/metrics/estimates/cut-sets.ts";
-import { downtimeSavedBy, importanceFor, measureOf } from "../../../src/metrics/estimates/importance.ts";
+import {
+  downtimeSavedBy,
+  importanceFor,
+  importanceMeasureOf,
+} from "../../../src/metrics/estimates/importance.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import type { Estimate } from "../../../src/text/format/format.ts";
 import { cases } from "../../support/cases.ts";
@@ -93,10 +97,10 @@ describe.each(Object.entries(SYSTEMS))("in the %s system", (name, { works }) => 
     }
     if (estimate === undefined) throw new Error(`${part} is not there`);
     expect(estimate.failed_share / UNAVAILABLE[unit]).toBeCloseTo(1, 1);
-    expectCovered(measureOf(estimate, "birnbaum"), exact.birnbaum);
-    expectCovered(measureOf(estimate, "fussell_vesely"), exact.fussellVesely);
-    expectCovered(measureOf(estimate, "risk_achievement_worth"), exact.riskAchievement);
-    expectCovered(measureOf(estimate, "risk_reduction_worth"), exact.riskReduction);
+    expectCovered(importanceMeasureOf(estimate, "birnbaum"), exact.birnbaum);
+    expectCovered(importanceMeasureOf(estimate, "fussell_vesely"), exact.fussellVesely);
+    expectCovered(importanceMeasureOf(estimate, "risk_achievement_worth"), exact.riskAchievement);
+    expectCovered(importanceMeasureOf(estimate, "risk_reduction_worth"), exact.riskReduction);
     expectCovered(downtimeSavedBy(estimate), exact.saved * 8760 * 3600);
   });
 

@@ -4,7 +4,7 @@ import { afterEach, expect, vi } from "vitest";
 import { MULTI_CAUSE } from "../../../src/engine/attribution/members.ts";
 import { SoleCauses } from "../../../src/engine/attribution/sole-causes.ts";
 import { Demand } from "../../../src/engine/mechanisms/demand/demand.ts";
-import { RestartShortages, WAITS_FOR_OTHER } from "../../../src/engine/mechanisms/recovery/shortages.ts";
+import { RestartShortages, WAIT_REASON_UNKNOWN } from "../../../src/engine/mechanisms/recovery/shortages.ts";
 import { FreeCapacity } from "../../../src/engine/state/free-capacity.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
 import { withFailures } from "../../regression/stored-answers/result-digest.ts";
@@ -26,7 +26,7 @@ const disableEquivalenceClasses = () =>
 function disableRetrySkipping(): () => number {
   const { canSkipRest } = RestartShortages.prototype;
   let fastPathUses = 0;
-  vi.spyOn(RestartShortages.prototype, "cachedShortageOf").mockReturnValue(WAITS_FOR_OTHER);
+  vi.spyOn(RestartShortages.prototype, "cachedShortageOf").mockReturnValue(WAIT_REASON_UNKNOWN);
   vi.spyOn(RestartShortages.prototype, "canSkipRest").mockImplementation(function (this: RestartShortages) {
     if (canSkipRest.call(this)) fastPathUses++;
     return false;

@@ -1,7 +1,10 @@
 /** Runs the capacity search, and describes its design. */
 
 import { describeHardware } from "../../../src/analysis/size/hardware.ts";
-import { describeUnknownInputs, failedToday } from "../../../src/analysis/size/input-checks.ts";
+import {
+  checksFailedByCurrentEstate,
+  describeUnknownInputs,
+} from "../../../src/analysis/size/input-checks.ts";
 import { capacityMinimum } from "../../../src/analysis/size/minimum.ts";
 import { sizeQuestion } from "../../../src/analysis/size/question.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
@@ -16,7 +19,7 @@ export async function designOf(text, platform, { changes = {}, sheet, ...inputs 
   return {
     ...describeHardware(found, { current: today, clusters, prices }),
     services,
-    todayFails: failedToday(today),
+    todayFails: checksFailedByCurrentEstate(today),
     unknown: describeUnknownInputs(today, clusters).join(" "),
   };
 }

@@ -47,11 +47,11 @@ export interface Proposal {
   /** What else the change needs for this subject. */
   readonly precondition?: string;
   /** A way in which the change can do harm, if the scenario does not model it. */
-  readonly hazard?: HazardScript;
+  readonly hazard?: SideEffectScript;
 }
 
 /** An event that a change makes worse, as a script to simulate with and without the change. */
-export interface HazardScript {
+export interface SideEffectScript {
   /** The event as a clause, such as "a rack loses its management network for 20 min". */
   readonly event: string;
   /** Examples of the event, as lines of a scenario's `script` without their times. */

@@ -1,5 +1,5 @@
 /** Defines the events that several changes can make worse, such as an outage of the management network. */
-import type { HazardScript } from "./entry.ts";
+import type { SideEffectScript } from "./entry.ts";
 import type { SiteCluster, SiteView } from "./site.ts";
 
 /** The most components on which a hazard is tried. */
@@ -20,7 +20,7 @@ export function hostOrLocationHazard(
   what: string,
   effect: string,
   minutes: number,
-): HazardScript {
+): SideEffectScript {
   const smallest = cluster.locations.at(-1);
   const names =
     smallest?.places.map(({ name }) => name) ?? cluster.hostNames.map((host) => `${cluster.name}/${host}`);
@@ -40,7 +40,7 @@ export function managementOutage(
   { model }: SiteView,
   cluster: SiteCluster,
   minutes = 20,
-): HazardScript | undefined {
+): SideEffectScript | undefined {
   const hosts = new Set([...cluster.hosts, ...(cluster.below?.hosts ?? [])]);
   const ofDomains = [...hosts].flatMap((host) => model.hosts[host].requirements);
   const ofHosts = model.processes.filter(({ owner, subject }) => owner === "host" && hosts.has(subject));

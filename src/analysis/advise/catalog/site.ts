@@ -5,7 +5,7 @@ import type { Cluster } from "../../../model/clusters.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import type { Model } from "../../../model/model.ts";
 import type { Part } from "../../../model/services.ts";
-import { siteAround } from "../../../model/sites.ts";
+import { enclosingSite } from "../../../model/sites.ts";
 import { isMap, type KeyPath, type RawMap, valueAt } from "../../../scenario/paths.ts";
 import type { RealVm, RealWorkload } from "../../../scenario/real-names.ts";
 import type { GroupSpec } from "../../../scenario/schema/workloads.ts";
@@ -193,7 +193,7 @@ function clusterOf(design: SiteDesign, index: number): SiteCluster {
   const hostNames = cluster.hosts.map((host) => withoutClusterPrefix(hosts[host].name));
   const locations = LOCATION_LEVELS.flatMap((level): Locations[] => {
     const all = [...domains.keys()].filter((domain) => domains[domain].level === level);
-    const around = cluster.hosts.map((host) => siteAround(domains, hosts[host].requirements, all));
+    const around = cluster.hosts.map((host) => enclosingSite(domains, hosts[host].requirements, all));
     const places = [...new Set(around)].sort((a, b) => a - b);
     if (places.length < 2 || places[0] < 0) return [];
     const hostsIn = (place: number): string[] => hostNames.filter((_, i) => around[i] === place);

@@ -7,7 +7,7 @@ import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
 import type { Quorum } from "../../../model/quorums.ts";
 import type { Part } from "../../../model/services.ts";
-import { siteAround, siteOfDomain } from "../../../model/sites.ts";
+import { enclosingSite, siteOfDomain } from "../../../model/sites.ts";
 import { ruleName } from "../../../scenario/compile/rules.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
 import { grouped } from "../../../text/format/grouped.ts";
@@ -59,7 +59,7 @@ function placesOf(model: Model, { kind, index }: Part, all: readonly number[], a
   if (kind === "domain") return [siteOfDomain(domains, index, all)];
   if (kind === "host") {
     const { nestedIn, requirements } = hosts[index];
-    if (nestedIn === undefined) return [siteAround(domains, requirements, all)];
+    if (nestedIn === undefined) return [enclosingSite(domains, requirements, all)];
     return placesOf(model, { kind: "instance", index: nestedIn }, all, atStart);
   }
   const { group, beginsOn } = instances[index];

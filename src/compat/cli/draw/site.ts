@@ -130,7 +130,9 @@ function label(
       text(plan.names[part], "bold", size),
       ...notes.map((note) => text(note, "muted", size)),
       ...(condition === "" ? [] : [text(condition, "alarm bold", size)]),
-      ...interrupted.slice(0, LETTERS_MAX).map(({ service, lasts }) => letter(plan.letters[service], lasts)),
+      ...interrupted
+        .slice(0, LETTERS_MAX)
+        .map(({ service, lasts }) => serviceBadge(plan.letters[service], lasts)),
       ...(more > 0 ? [text(`+${more}`, "muted", size)] : []),
     ],
     4,
@@ -141,7 +143,7 @@ function label(
  * Returns a badge with the letter that identifies a service in a blast radius. `lasts` highlights a sustained
  * outage.
  */
-export function letter(name: string, lasts: boolean): SvgBlock {
+export function serviceBadge(name: string, lasts: boolean): SvgBlock {
   return frame(text(name, "bold", 9), lasts ? "letter lasts" : "letter", 2);
 }
 

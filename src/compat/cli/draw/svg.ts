@@ -6,7 +6,7 @@ import { impactLines, impactRemark, stateText } from "../../../report/views/play
 import { pluralize } from "../../../text/format/format.ts";
 import { wrap } from "../../../text/wrap.ts";
 import { column, escaped, flow, frame, row, type SvgBlock, space, text } from "./layout.ts";
-import { letter, siteBlock } from "./site.ts";
+import { serviceBadge, siteBlock } from "./site.ts";
 
 const WIDTH = 1040;
 const MARGIN = 16;
@@ -98,12 +98,12 @@ function legend({ plan }: SiteSnapshot): SvgBlock {
     [true, sample("out"), "out of service"],
     [
       letters.length > 0,
-      letter(letters[0] ?? "", false),
+      serviceBadge(letters[0] ?? "", false),
       "blast radius: a failure here interrupts this service",
     ],
     [
       letters.length > 0,
-      letter(letters[0] ?? "", true),
+      serviceBadge(letters[0] ?? "", true),
       "single point of failure: the service is still down 1 h later",
     ],
   ];

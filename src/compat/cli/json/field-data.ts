@@ -24,7 +24,7 @@ export function withLevelNames(entry: { readonly kinds: readonly string[] }): ob
  * Adds `levels` to the full JSON of a built-in failure data set. The field repeats `kinds` with the names and
  * notation of release 0.1.0.
  */
-export function withLevels(data: FieldData): object {
+export function withLegacyLevels(data: FieldData): object {
   const levels = Object.entries(data.kinds).map(([kind, processes]) => [
     levelOf(kind),
     mapValues(processes, (fields) =>

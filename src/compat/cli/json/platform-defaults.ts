@@ -46,7 +46,7 @@ const UNCHANGED = "the default of 0.1.0";
  * Returns a function that looks up a platform's defaults for a path in the 0.1.0 scenario format. Its result
  * is empty if the path has no current equivalent.
  */
-export function defaultsOn(
+export function legacyDefaultsLookup(
   { name, storage }: Platform,
   methods: readonly string[],
 ): (path: string) => LegacyDefault[] {

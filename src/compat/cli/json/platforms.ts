@@ -7,7 +7,7 @@
 import type { Platform } from "../../../catalog/platforms/index.ts";
 import { isMap, mapValues } from "../../../scenario/paths.ts";
 import { toFlowYaml } from "../../../scenario/schema/type.ts";
-import { defaultsOn } from "./platform-defaults.ts";
+import { legacyDefaultsLookup } from "./platform-defaults.ts";
 import catalog from "./platform-settings.json" with { type: "json" };
 
 interface SettingEntry {
@@ -32,7 +32,7 @@ const METHODS: Readonly<Record<string, readonly string[] | undefined>> = catalog
  * Adds to a platform's JSON the values that the 0.1.0 scenario key `recovery.method` accepts. The list is
  * empty for a platform that release 0.1.0 did not have.
  */
-export function withMethods({ name, ...others }: Named): object {
+export function withLegacyRecoveryMethods({ name, ...others }: Named): object {
   return { name, ...others, methods: METHODS[name] ?? [] };
 }
 
@@ -56,9 +56,9 @@ function withTextDefaults(node: unknown, key = "", parent = ""): unknown {
 /** Adds the fields `methods`, `settings` and `general` of release 0.1.0 to a platform's JSON. */
 export function withSettings(platform: Platform): object {
   const methods = METHODS[platform.name];
-  const fields = withMethods(withTextDefaults(platform) as Named);
+  const fields = withLegacyRecoveryMethods(withTextDefaults(platform) as Named);
   if (methods === undefined) return { ...fields, settings: [], general: [] };
-  const defaultsOf = defaultsOn(platform, methods);
+  const defaultsOf = legacyDefaultsLookup(platform, methods);
   const select = (entries: readonly SettingEntry[]) =>
     entries.flatMap(({ platforms, withdrawn = [], ...entry }) =>
       platforms?.includes(platform.name) === false

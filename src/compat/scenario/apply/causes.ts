@@ -6,8 +6,13 @@ import type { KeyPath } from "../../../scenario/paths.ts";
 import { log1p } from "../../../statistics/numerics/elementary.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
 import type { OldScenario } from "../grammar/scenario.ts";
-import { asOld } from "../positions.ts";
-import { type ApplyContext, type ClusterEntry, setsOf, within } from "./context.ts";
+import { markAsOldPath } from "../positions.ts";
+import {
+  type ApplyContext,
+  type ClusterEntry,
+  componentsInCluster,
+  indexComponentsByName,
+} from "./context.ts";
 import { processesNamed } from "./failures.ts";
 
 type OldCause = NonNullable<OldScenario["commonCauses"]>[string];
@@ -18,7 +23,7 @@ export function applyCommonCauses(context: ApplyContext): void {
     const { when, hits, probability = 1, spread } = spec;
     const path = ["commonCauses", name];
     const interval = intervalOf(spec);
-    compilation.checkLifetime(asOld(path), mean(interval));
+    compilation.checkLifetime(markAsOldPath(path), mean(interval));
     const { owner, subjects } = subjectsOf(context, hits, [...path, "hits"]);
     const processes = processesNamed(context, owner, subjects, hits.failure, [...path, "hits", "failure"]);
     const isInstant = spread === undefined || mean(spread) === 0;
@@ -29,7 +34,7 @@ export function applyCommonCauses(context: ApplyContext): void {
         'a triggered failure cannot have both zero delay and zero repair time; specify a repair time, or a "spread" on the common cause',
         true,
       );
-    compilation.addCommonCause(asOld(path), {
+    compilation.addCommonCause(markAsOldPath(path), {
       name,
       cause: compilation.cause(name),
       interval,
@@ -57,10 +62,15 @@ function subjectsOf(
       owner: "domain",
       subjects: context.find(context.domains, domain, "domain", [...path, "domain"]),
     };
-  const clusters = setsOf(context.compilation.hosts.map((host) => [context.clusters[host.cluster].name]));
+  const clusters = indexComponentsByName(
+    context.compilation.hosts.map((host) => [context.clusters[host.cluster].name]),
+  );
   let subjects = context.find(clusters, cluster, "cluster", [...path, "cluster"]);
   if (group !== undefined && subjects.length > 0)
-    subjects = context.find(within(cluster, context.hosts), group, "host group", [...path, "group"]);
+    subjects = context.find(componentsInCluster(cluster, context.hosts), group, "host group", [
+      ...path,
+      "group",
+    ]);
   if (place === undefined || subjects.length === 0) return { owner: "host", subjects };
   const domains = context.find(context.domains, place, "domain", [...path, "in"]);
   subjects = context.hostsIn(subjects, domains);

@@ -7,10 +7,10 @@ import type { KeyPath } from "../../../scenario/paths.ts";
 import { suggestion } from "../../../text/nearest.ts";
 import type { OldCluster } from "../grammar/clusters.ts";
 import type { OldScenario } from "../grammar/scenario.ts";
-import { asOld } from "../positions.ts";
+import { markAsOldPath } from "../positions.ts";
 
 /** A map from each name in a 0.1.0 scenario to the indexes of the components that it refers to. */
-export type Sets = ReadonlyMap<string, readonly number[]>;
+export type ComponentsByName = ReadonlyMap<string, readonly number[]>;
 
 /**
  * A cluster of a 0.1.0 scenario: its name, its index in the model, its settings and their path in the file.
@@ -34,17 +34,17 @@ export class ApplyContext {
    * The indexes of the failure domains that each name refers to. A name can denote a group, such as `rack`,
    * or one domain, such as `rack-1`.
    */
-  readonly domains: Sets;
+  readonly domains: ComponentsByName;
   /**
    * Maps a name to the indexes of the hosts that it refers to. The name can be a cluster (`prod`), a host
    * group (`prod/group`) or one host (`prod/group-01`).
    */
-  readonly hosts: Sets;
+  readonly hosts: ComponentsByName;
   /**
    * Maps a name to the indexes of the instances that it refers to. A name can denote an instance group, such
    * as `prod/group`, or one instance, such as `prod/group-1`.
    */
-  readonly instances: Sets;
+  readonly instances: ComponentsByName;
 
   constructor(compilation: Compilation, old: OldScenario) {
     this.compilation = compilation;
@@ -59,16 +59,16 @@ export class ApplyContext {
     const declared = Object.entries(old.domains ?? {}).flatMap(([name, { count = 1 }]) =>
       new Array<string>(count).fill(name),
     );
-    this.domains = setsOf(domains.map(({ name }, i) => [name, declared[i]]));
-    this.hosts = setsOf(
+    this.domains = indexComponentsByName(domains.map(({ name }, i) => [name, declared[i]]));
+    this.hosts = indexComponentsByName(
       hosts.map(({ name, cluster }) => [name, name.replace(/-\d+$/, ""), clusters[cluster].name]),
     );
-    this.instances = setsOf(instances.map(({ name, group }) => [name, groups[group].name]));
+    this.instances = indexComponentsByName(instances.map(({ name, group }) => [name, groups[group].name]));
   }
 
   /** Reports an error at `path`, which is a path in the 0.1.0 file. */
   report(path: KeyPath, message: string, atKey = false): void {
-    this.compilation.report(asOld(path), message, atKey);
+    this.compilation.report(markAsOldPath(path), message, atKey);
   }
 
   reportUnknown(path: KeyPath, kind: string, name: string, known: Iterable<string>): void {
@@ -76,7 +76,7 @@ export class ApplyContext {
   }
 
   /** Returns the components called `name`. If there are none, it reports an error and returns []. */
-  find(sets: Sets, name: string, kind: string, path: KeyPath): readonly number[] {
+  find(sets: ComponentsByName, name: string, kind: string, path: KeyPath): readonly number[] {
     const found = sets.get(name);
     if (found === undefined) this.reportUnknown(path, kind, name, sets.keys());
     return found ?? [];
@@ -92,7 +92,7 @@ export class ApplyContext {
  * Builds a map from each name to the indexes of the components that it covers. `namesOf[i]` lists the names
  * that cover component i, such as the name of its group.
  */
-export function setsOf(namesOf: readonly (readonly string[])[]): Map<string, number[]> {
+export function indexComponentsByName(namesOf: readonly (readonly string[])[]): Map<string, number[]> {
   const sets = new Map<string, number[]>();
   namesOf.forEach((names, index) => {
     for (const name of new Set(names)) {
@@ -105,7 +105,7 @@ export function setsOf(namesOf: readonly (readonly string[])[]): Map<string, num
 }
 
 /** Returns the entries of `sets` that belong to `cluster`, without the cluster prefix in their names. */
-export function within(cluster: string, sets: Sets): Sets {
+export function componentsInCluster(cluster: string, sets: ComponentsByName): ComponentsByName {
   const prefix = `${cluster}/`;
   return new Map(
     [...sets].flatMap(([name, set]) => (name.startsWith(prefix) ? [[name.slice(prefix.length), set]] : [])),

@@ -6,7 +6,7 @@ import type { KeyPath } from "../../../scenario/paths.ts";
 import { effectOfDomain } from "../defaults.ts";
 import type { Membership } from "../grammar/clusters.ts";
 import { compact, isSame } from "../old.ts";
-import { asOld } from "../positions.ts";
+import { markAsOldPath } from "../positions.ts";
 import type { ApplyContext } from "./context.ts";
 
 /** The effect that the loss of a domain has on the components that depend on it. */
@@ -45,7 +45,7 @@ export function applyDomains(context: ApplyContext): void {
   }
   const outerOf = (domain: number) =>
     domains[domain].requirements.flatMap((requirement) => requirement.domains);
-  checkDepth(domains.length, outerOf, (domain) => asOld(["domains", declared[domain].name]));
+  checkDepth(domains.length, outerOf, (domain) => markAsOldPath(["domains", declared[domain].name]));
   for (const { name, domain } of declared)
     if (ancestorsOf(domains, domain).has(domain))
       context.report(
@@ -103,7 +103,7 @@ function requirementsOf(
     return [{ ...losses[domain], need: 1, domains: [domain], ...(isPlace && { isIn: true }) }];
   });
   for (const { domains } of requirements)
-    context.compilation.limits.take("ties", domains.length, asOld(path));
+    context.compilation.limits.take("ties", domains.length, markAsOldPath(path));
   return requirements;
 }
 

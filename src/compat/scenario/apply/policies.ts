@@ -5,7 +5,7 @@
 import type { Cluster } from "../../../model/clusters.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import { POLICY_SETTINGS } from "../../../scenario/schema/policies.ts";
-import { clockOf, strategyDefaults } from "../defaults.ts";
+import { lowestClockRate, strategyDefaults } from "../defaults.ts";
 import type { OldCluster } from "../grammar/clusters.ts";
 import type { ApplyContext, ClusterEntry } from "./context.ts";
 
@@ -51,7 +51,7 @@ export function policyValuesOf(spec: OldCluster): { policy: Policy; key: string;
  * hosts.
  */
 export function coresOf({ cores, hertz }: { cores: number; hertz: number }, { hosts }: OldCluster): number {
-  return cores + hertz / clockOf(hosts);
+  return cores + hertz / lowestClockRate(hosts);
 }
 
 export function applyPolicies(context: ApplyContext): void {
@@ -74,7 +74,9 @@ function withPolicies(context: ApplyContext, compiled: Cluster, { spec, path }: 
   // response and the work.
   if (spec.recovery?.operator !== undefined) cluster = { ...cluster, isResponseMeasured: true };
   const { slotCpu } = spec.admission ?? {};
-  const slot = slotCpu ? coresOf(slotCpu, spec) : compiled.admission.slotCpu * (CLOCK / clockOf(spec.hosts));
+  const slot = slotCpu
+    ? coresOf(slotCpu, spec)
+    : compiled.admission.slotCpu * (CLOCK / lowestClockRate(spec.hosts));
   const { enabled, whenNotConverging, timeoutPerByte } = cluster.migration;
   if (enabled && whenNotConverging === "go-on" && timeoutPerByte === Infinity)
     context.report(

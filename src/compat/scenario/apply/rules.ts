@@ -5,14 +5,20 @@
 import type { Rule } from "../../../model/rules.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
 import type { OldRule } from "../grammar/clusters.ts";
-import { asOld } from "../positions.ts";
-import { type ApplyContext, type ClusterEntry, replaceAll, type Sets, within } from "./context.ts";
+import { markAsOldPath } from "../positions.ts";
+import {
+  type ApplyContext,
+  type ClusterEntry,
+  type ComponentsByName,
+  componentsInCluster,
+  replaceAll,
+} from "./context.ts";
 
 const NOWHERE = -1;
 
 export function applyRules(context: ApplyContext): void {
   const rules = context.clusters.flatMap((cluster) => {
-    const members = within(cluster.name, context.instances);
+    const members = componentsInCluster(cluster.name, context.instances);
     return Object.entries(cluster.spec.rules ?? {})
       .filter(([, rule]) => rule.together === undefined)
       .map(([name, rule]) => ruleOf(context, cluster, members, name, rule));
@@ -27,7 +33,7 @@ export function applyRules(context: ApplyContext): void {
 function ruleOf(
   context: ApplyContext,
   cluster: ClusterEntry,
-  members: Sets,
+  members: ComponentsByName,
   name: string,
   rule: OldRule,
 ): Rule {
@@ -49,7 +55,7 @@ function ruleOf(
     context.report([...path, "maxSkew"], '"maxSkew" requires "spread"', true);
   if ((kind === "pin") !== (rule.to !== undefined))
     context.report([...path, "to"], '"pin" and "to" require each other', true);
-  context.compilation.limits.take("ties", placeOfHost.length / 10, asOld(path));
+  context.compilation.limits.take("ties", placeOfHost.length / 10, markAsOldPath(path));
   return {
     name: `${cluster.name}/${name}`,
     kind,
@@ -121,7 +127,7 @@ function allowedHosts(
 ): Uint8Array {
   const { hosts, clusters } = context.compilation;
   const allowed = new Uint8Array(hosts.length);
-  const clusterHosts = within(cluster.name, context.hosts);
+  const clusterHosts = componentsInCluster(cluster.name, context.hosts);
   to.forEach((place, i) => {
     const domains = context.domains.get(place);
     const found =

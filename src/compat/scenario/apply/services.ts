@@ -4,12 +4,12 @@
  */
 import type { Part, Term } from "../../../model/services.ts";
 import { checkDepth } from "../../../scenario/compile/limits.ts";
-import { reach } from "../../../scenario/compile/reach.ts";
+import { reachableFrom } from "../../../scenario/compile/reach.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
 import type { OldTerm } from "../grammar/scenario.ts";
 import { quorumDefaults } from "../inherited.ts";
-import { asOld } from "../positions.ts";
-import { type ApplyContext, replaceAll, type Sets, setsOf } from "./context.ts";
+import { markAsOldPath } from "../positions.ts";
+import { type ApplyContext, type ComponentsByName, indexComponentsByName, replaceAll } from "./context.ts";
 
 type TermKey = Exclude<keyof OldTerm, "atLeast">;
 
@@ -17,7 +17,7 @@ type TermKey = Exclude<keyof OldTerm, "atLeast">;
  * Maps each key of a 0.1.0 service requirement to the kind of component that it refers to, and to the name
  * lookup table for that kind.
  */
-type Kinds = Readonly<Record<TermKey, readonly [Part["kind"], Sets]>>;
+type Kinds = Readonly<Record<TermKey, readonly [Part["kind"], ComponentsByName]>>;
 
 /**
  * Sets the quorum groups and service requirements of a 0.1.0 scenario on the model. `tenants` maps the
@@ -26,7 +26,7 @@ type Kinds = Readonly<Record<TermKey, readonly [Part["kind"], Sets]>>;
 export function applyServices(context: ApplyContext, tenants: ReadonlyMap<string, string>): void {
   const { quorums = {}, services = {} } = context.old;
   const { compilation } = context;
-  const numbered = (entries: object) => setsOf(Object.keys(entries).map((name) => [name]));
+  const numbered = (entries: object) => indexComponentsByName(Object.keys(entries).map((name) => [name]));
   const kinds: Kinds = {
     quorum: ["quorum", numbered(quorums)],
     instances: ["instance", groupsOf(context)],
@@ -53,8 +53,8 @@ export function applyServices(context: ApplyContext, tenants: ReadonlyMap<string
 }
 
 /** Returns the instances of each group by its full name, and by its short name where that is unique. */
-function groupsOf({ compilation: { groups }, instances }: ApplyContext): Sets {
-  const short = setsOf(groups.map(({ name }) => [name.slice(name.indexOf("/") + 1)]));
+function groupsOf({ compilation: { groups }, instances }: ApplyContext): ComponentsByName {
+  const short = indexComponentsByName(groups.map(({ name }) => [name.slice(name.indexOf("/") + 1)]));
   const members = (group: number) => instances.get(groups[group].name) ?? [];
   return new Map([
     ...groups.map(({ name }, group) => [name, members(group)] as const),
@@ -92,7 +92,7 @@ function termOf(context: ApplyContext, kinds: Kinds, term: OldTerm, path: KeyPat
 }
 
 function checkDistinct(context: ApplyContext, parts: readonly Part[], path: KeyPath): void {
-  context.compilation.limits.take("ties", parts.length, asOld(path));
+  context.compilation.limits.take("ties", parts.length, markAsOldPath(path));
   if (new Set(parts.map(({ kind, index }) => `${kind} ${index}`)).size < parts.length)
     context.report(path, "a member is listed twice");
 }
@@ -104,9 +104,9 @@ function checkCycles(context: ApplyContext): void {
   );
   const next = (service: number) => required[service];
   const pathOf = (service: number) => ["services", services[service].name, "requires"];
-  checkDepth(services.length, next, (service) => asOld(pathOf(service)));
+  checkDepth(services.length, next, (service) => markAsOldPath(pathOf(service)));
   for (const service of services.keys())
-    if (reach(next(service), next).has(service))
+    if (reachableFrom(next(service), next).has(service))
       context.report(
         pathOf(service),
         "circular dependency: the service requires itself, directly or indirectly",

@@ -2,24 +2,29 @@
  * Applies the outage traces of a 0.1.0 scenario. Unlike the current format, that format can combine several
  * traces with a script.
  */
-import { crashMarkOf } from "../../../model/failures.ts";
+import { crashFlagFor } from "../../../model/failures.ts";
 import type { Trace } from "../../../model/traces.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
 import { DAY } from "../../../text/units.ts";
 import type { OldTrace } from "../grammar/scenario.ts";
 import { rounded } from "../old.ts";
-import { asOld } from "../positions.ts";
-import type { Recording } from "../tables.ts";
+import { markAsOldPath } from "../positions.ts";
+import type { RecordedOutages } from "../tables.ts";
 import type { ApplyContext } from "./context.ts";
 
-export function tracesOf(context: ApplyContext, recordings: ReadonlyMap<string, Recording>): Trace[] {
+export function tracesOf(context: ApplyContext, recordings: ReadonlyMap<string, RecordedOutages>): Trace[] {
   return Object.entries(context.old.traces ?? {}).flatMap(([name, spec]) => {
     const recording = recordings.get(name);
     return recording === undefined ? [] : [traceOf(context, name, spec, recording)];
   });
 }
 
-function traceOf(context: ApplyContext, name: string, spec: OldTrace, { length, outages }: Recording): Trace {
+function traceOf(
+  context: ApplyContext,
+  name: string,
+  spec: OldTrace,
+  { length, outages }: RecordedOutages,
+): Trace {
   const { compilation } = context;
   const path = ["traces", name];
   const block = spec.mode === "bootstrap" ? (spec.block ?? 7 * DAY) : Infinity;
@@ -45,7 +50,12 @@ function traceOf(context: ApplyContext, name: string, spec: OldTrace, { length, 
     const called = `${compilation.nameOf(part.owner, part.subject)} trace ${name}`;
     const process =
       byPart.get(called) ??
-      compilation.addProcess(asOld(path), { name: called, ...part, cause, ...crashMarkOf(part.owner, name) });
+      compilation.addProcess(markAsOldPath(path), {
+        name: called,
+        ...part,
+        cause,
+        ...crashFlagFor(part.owner, name),
+      });
     byPart.set(called, process);
     byComponent.set(component, process);
   }

@@ -4,15 +4,15 @@ import { PLATFORMS } from "../defaults.ts";
 import { hostFailures } from "./failures.ts";
 import * as policies from "./policies.ts";
 import {
-  applied,
+  appliedToModel,
   either,
   list,
   map,
   named,
+  noLongerSimulated,
   oneOrMore,
   type ParsedBy,
   refined,
-  removed,
   section,
   sections,
   translated,
@@ -45,7 +45,7 @@ const redundancy = map(
 /**
  * The grammar rule for the scenario key `in`, which lists the failure domains that a host or domain is in.
  */
-export const membership = applied(list(either(isText, text, redundancy), 0));
+export const membership = appliedToModel(list(either(isText, text, redundancy), 0));
 export type Membership = ParsedBy<typeof membership>;
 
 const hostFields = {
@@ -59,7 +59,7 @@ const hostFields = {
   hugePages: translated(size),
   network: translated(amount("bandwidth", { isPositive: true })),
   otherTraffic: translated(amount("percentage", { most: 0.99 })),
-  storageNetwork: removed(
+  storageNetwork: noLongerSimulated(
     amount("bandwidth", { isPositive: true, infinite: "shared" }),
     (value) => value === Infinity,
     'rebuilds share the migration network; remove it, and limit rebuilds with the datastore\'s "rebuildBandwidth"',
@@ -94,8 +94,8 @@ export const instanceFields = {
   reservation: translated(reservation),
   // refusals.ts rejects a CPU limit that is below the instance's vCPU count, because the simulator no longer
   // models throttling.
-  limit: applied(map({ cpu: cpuAmount }, { required: ["cpu"] })),
-  shares: applied(shares),
+  limit: appliedToModel(map({ cpu: cpuAmount }, { required: ["cpu"] })),
+  shares: appliedToModel(shares),
   priority: translated(word("highest", "high", "medium", "low", "lowest", "disabled")),
   start: translated(distribution),
   storage: translated(text),
@@ -107,7 +107,7 @@ export const instanceFields = {
   cpuClass: translated(count(1, 1000)),
   dirtyRate: translated(amount("bandwidth", { usualUnit: "MB/s" })),
   workingSet: translated(workingSet),
-  demand: applied(
+  demand: appliedToModel(
     map({
       mean: percentage,
       daily: percentage,
@@ -127,7 +127,7 @@ export const strength = word("must", "should");
 const rule = map(
   {
     separate: list(text),
-    together: removed(
+    together: noLongerSimulated(
       list(text),
       () => false,
       "affinity between instances is not supported; remove the rule, or pin the instances to the same hosts: {pin: [a, b], to: [rack-1]}",
@@ -168,8 +168,8 @@ export const cluster = section(
     evc: translated(flag),
     pools: translated(named(map({ shares, reservation }))),
     instances: sections(section({ count: translated(count(1, 1_000_000)), ...instanceFields })),
-    rules: applied(named(rule)),
-    storage: applied(named(store)),
+    rules: appliedToModel(named(rule)),
+    storage: appliedToModel(named(store)),
     management: translated(text),
     ...policies,
   },

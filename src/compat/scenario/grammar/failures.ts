@@ -1,14 +1,14 @@
 /** The 0.1.0 grammar of failure modes and common causes. */
 import { isMap, mapOf } from "../old.ts";
 import {
-  applied,
+  appliedToModel,
   either,
   type GrammarRule,
   list,
   map,
   named,
   refined,
-  removal,
+  removedSettingError,
   translated,
 } from "./rules.ts";
 import {
@@ -129,14 +129,14 @@ const commonCause = map(
   { required: ["hits"], oneOf: [["mtbf", "afr", "fit", "lifetime", "when"]] },
 );
 
-export const commonCauses = applied(
+export const commonCauses = appliedToModel(
   named(
     refined(commonCause, (cause, _, path, checked) => {
       // `whenBack` says whether a cascading failure continues after its trigger recovers. That matters only
       // if the key `spread` staggers the failures over time. Otherwise all components fail at once.
       if (cause.when?.whenBack === "go-on" && cause.spread !== undefined)
         checked.removed.push(
-          removal(
+          removedSettingError(
             [...path, "when", "whenBack"],
             'pending failures are always canceled when their trigger recovers; remove it, or remove "spread"',
           ),

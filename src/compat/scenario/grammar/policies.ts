@@ -1,5 +1,5 @@
 /** The 0.1.0 grammar of cluster policies. */
-import { applied, list, map, refined, removed, section, translated } from "./rules.ts";
+import { appliedToModel, list, map, noLongerSimulated, refined, section, translated } from "./rules.ts";
 import {
   amount,
   bandwidthOrUnlimited,
@@ -18,7 +18,7 @@ import {
   word,
 } from "./values.ts";
 
-const time = applied(distribution);
+const time = appliedToModel(distribution);
 
 const attempts = refined(list(duration, 0), (times, _, path, checked) => {
   if (times.some((at, i) => i > 0 && at <= times[i - 1]))
@@ -28,45 +28,45 @@ const attempts = refined(list(duration, 0), (times, _, path, checked) => {
 
 export const recovery = section({
   method: translated(text),
-  detection: applied(word("primary", "management", "none")),
-  by: applied(word("automatic", "operator", "nobody")),
+  detection: appliedToModel(word("primary", "management", "none")),
+  by: appliedToModel(word("automatic", "operator", "nobody")),
   deadAfter: time,
   primaryLostAfter: time,
-  managementGrace: applied(duration),
+  managementGrace: appliedToModel(duration),
   managementBackAfter: time,
-  whenSilent: applied(word("leave", "fence")),
+  whenSilent: appliedToModel(word("leave", "fence")),
   fencing: time,
-  selfFenceAfter: applied(durationOrNever),
-  minHealthy: applied(percentage),
+  selfFenceAfter: appliedToModel(durationOrNever),
+  minHealthy: appliedToModel(percentage),
   preparation: time,
-  isolationResponse: applied(word("leave", "power-off", "shut-down")),
+  isolationResponse: appliedToModel(word("leave", "power-off", "shut-down")),
   isolatedAfter: time,
   primaryIsolatedAfter: time,
   isolationDelay: time,
   shutDown: time,
-  concurrencyPerHost: applied(count()),
-  concurrencyPerLostHost: applied(count()),
+  concurrencyPerHost: appliedToModel(count()),
+  concurrencyPerLostHost: appliedToModel(count()),
   handling: time,
-  attempts: applied(attempts),
+  attempts: appliedToModel(attempts),
   operator: time,
-  whenNoRoom: applied(word("wait", "operator")),
-  respectSeparation: applied(flag),
-  needsManagement: applied(flag),
-  restartOnReturn: applied(flag),
-  storageLoss: applied(word("wait", "restart")),
+  whenNoRoom: appliedToModel(word("wait", "operator")),
+  respectSeparation: appliedToModel(flag),
+  needsManagement: appliedToModel(flag),
+  restartOnReturn: appliedToModel(flag),
+  storageLoss: appliedToModel(word("wait", "restart")),
   storageLossAfter: time,
-  returnsHome: applied(flag),
+  returnsHome: appliedToModel(flag),
 });
 
 const overcommit = translated(orWord(number(1, 1000), "unlimited"));
-const weight = removed(
+const weight = noLongerSimulated(
   number(-1e6),
   (value) => value === 1,
   "placement weights memory, CPU and soft rules equally; remove it, or set it to 1",
 );
 
 export const placement = section({
-  strategy: applied(word("most-free", "weighers")),
+  strategy: appliedToModel(word("most-free", "weighers")),
   cpuOvercommit: overcommit,
   memoryOvercommit: overcommit,
   memoryWeight: weight,
@@ -77,43 +77,43 @@ export const placement = section({
 export const admission = section({
   policy: translated(word("none", "percentage", "slots", "dedicated")),
   hosts: translated(count(0)),
-  slotCpu: applied(cpuAmount),
-  slotMemory: applied(size),
+  slotCpu: appliedToModel(cpuAmount),
+  slotMemory: appliedToModel(size),
 });
 
 export const migration = section({
   enabled: translated(flag),
-  perHost: applied(count()),
-  outboundPerHost: applied(count()),
-  perNetwork: applied(count()),
-  perCluster: applied(count()),
-  streamBandwidth: applied(bandwidthOrUnlimited),
-  downtimeTarget: applied(duration),
-  switchoverLimit: applied(durationOrNever),
+  perHost: appliedToModel(count()),
+  outboundPerHost: appliedToModel(count()),
+  perNetwork: appliedToModel(count()),
+  perCluster: appliedToModel(count()),
+  streamBandwidth: appliedToModel(bandwidthOrUnlimited),
+  downtimeTarget: appliedToModel(duration),
+  switchoverLimit: appliedToModel(durationOrNever),
   overhead: time,
-  whenNotConverging: applied(word("slow-guest", "throttle", "go-on", "abort")),
-  progressTimeout: removed(
+  whenNotConverging: appliedToModel(word("slow-guest", "throttle", "go-on", "abort")),
+  progressTimeout: noLongerSimulated(
     durationOrNever,
     (value) => value === Infinity,
     'migrations have no progress timeout; remove it, and limit the total time with "timeoutPerByte"',
   ),
-  timeoutPerByte: applied(amount("timePerSize", { isPositive: true, infinite: "never" })),
-  timeoutLeastMemory: applied(size),
-  timeoutAction: applied(word("abort", "post-copy", "pause")),
+  timeoutPerByte: appliedToModel(amount("timePerSize", { isPositive: true, infinite: "never" })),
+  timeoutLeastMemory: appliedToModel(size),
+  timeoutAction: appliedToModel(word("abort", "post-copy", "pause")),
 });
 
 export const rebalancing = section({
   enabled: translated(flag),
-  strategy: applied(word("drs", "deviation", "overload", "low-utilization")),
-  threshold: applied(count(1, 5)),
-  deviation: applied(percentage),
-  above: applied(amount("percentage", { most: 10 })),
-  below: applied(percentage),
-  repairsRules: applied(flag),
-  interval: applied(positiveDuration),
-  stability: applied(duration),
-  migrationCpu: applied(number(0, 1000)),
-  movesPerRun: applied(count()),
+  strategy: appliedToModel(word("drs", "deviation", "overload", "low-utilization")),
+  threshold: appliedToModel(count(1, 5)),
+  deviation: appliedToModel(percentage),
+  above: appliedToModel(amount("percentage", { most: 10 })),
+  below: appliedToModel(percentage),
+  repairsRules: appliedToModel(flag),
+  interval: appliedToModel(positiveDuration),
+  stability: appliedToModel(duration),
+  migrationCpu: appliedToModel(number(0, 1000)),
+  movesPerRun: appliedToModel(count()),
 });
 
 export const maintenance = section({
@@ -121,12 +121,12 @@ export const maintenance = section({
   first: translated(durationOrNever),
   concurrent: translated(count()),
   work: time,
-  whenBlocked: applied(word("wait", "power-off")),
-  retryAfter: applied(positiveDuration),
-  retries: applied(count(0)),
-  pauseWhenDegraded: applied(flag),
-  keepsVolumes: applied(flag),
-  badPatch: applied(
+  whenBlocked: appliedToModel(word("wait", "power-off")),
+  retryAfter: appliedToModel(positiveDuration),
+  retries: appliedToModel(count(0)),
+  pauseWhenDegraded: appliedToModel(flag),
+  keepsVolumes: appliedToModel(flag),
+  badPatch: appliedToModel(
     map(
       {
         probability: percentage,
@@ -138,7 +138,7 @@ export const maintenance = section({
       { required: ["probability", "failure", "after", "noticed"] },
     ),
   ),
-  mistake: applied(
+  mistake: appliedToModel(
     map({ probability: percentage, failure: text, of: text }, { required: ["probability", "failure", "of"] }),
   ),
 });

@@ -170,7 +170,7 @@ export const translated = classified;
  * Marks a 0.1.0 scenario key that is not translated to the current format. Instead, the code in apply/ writes
  * its value directly into the compiled model when the file is run.
  */
-export function applied<T>(rule: GrammarRule<T>): Classified<T> {
+export function appliedToModel<T>(rule: GrammarRule<T>): Classified<T> {
   return classified((written, path, checked) => {
     checked.applied.push(path);
     return rule(written, path, checked);
@@ -182,14 +182,14 @@ export function applied<T>(rule: GrammarRule<T>): Classified<T> {
  * returns true, which means that its value describes what the engine does anyway. Any other value is rejected
  * with `advice`.
  */
-export function removed<T>(
+export function noLongerSimulated<T>(
   rule: GrammarRule<T>,
   isInForce: (value: T) => boolean,
   advice: string,
 ): Classified<T> {
   return classified(
     refined(rule, (value, _, path, checked) => {
-      if (!isInForce(value)) checked.removed.push(removal(path, advice));
+      if (!isInForce(value)) checked.removed.push(removedSettingError(path, advice));
       return value;
     }),
   );
@@ -199,13 +199,13 @@ export function removed<T>(
  * Returns the error for a 0.1.0 setting that is no longer simulated. `advice` tells the user what to do
  * instead.
  */
-export function removal(path: KeyPath, advice: string): Diagnostic {
+export function removedSettingError(path: KeyPath, advice: string): Diagnostic {
   return { path, message: `this version 0.1.0 setting is no longer simulated: ${advice}`, atKey: true };
 }
 
 /**
  * Returns a grammar rule for a map in a 0.1.0 scenario. The rule of each key must be wrapped in one of the
- * functions `translated`, `applied` or `removed`, which say how the current release handles that key.
+ * functions `translated`, `appliedToModel` or `noLongerSimulated`, which say how the current release handles that key.
  */
 export function section<
   F extends Readonly<Record<string, Classified<unknown>>>,

@@ -7,16 +7,16 @@ import { mapOf } from "../old.ts";
 import { cluster, instanceFields, membership, strength } from "./clusters.ts";
 import { commonCauses, domainFailures } from "./failures.ts";
 import {
-  applied,
+  appliedToModel,
   either,
   type GrammarRule,
   list,
   map,
   named,
+  noLongerSimulated,
   oneOrMore,
   type ParsedBy,
   refined,
-  removed,
   scalar,
   section,
   sections,
@@ -57,9 +57,9 @@ const domain = section(
     level: translated(level),
     count: translated(count(1, 10_000)),
     in: membership,
-    effect: applied(effect),
-    slow: applied(slowness),
-    after: applied(distribution),
+    effect: appliedToModel(effect),
+    slow: appliedToModel(slowness),
+    after: appliedToModel(distribution),
     age: translated(duration),
     failures: domainFailures,
   },
@@ -172,9 +172,9 @@ const term = map(
 
 const service = section(
   {
-    requires: applied(list(term)),
+    requires: appliedToModel(list(term)),
     objective: translated(positivePercentage),
-    precision: applied(positivePercentage),
+    precision: appliedToModel(positivePercentage),
   },
   { required: ["requires"] },
 );
@@ -200,10 +200,10 @@ export const scenario = section(
     title: translated(text),
     horizon: translated(positiveDuration),
     warmUp: translated(duration),
-    replications: applied(count(1, 1_000_000_000)),
+    replications: appliedToModel(count(1, 1_000_000_000)),
     // CPU demand always changes hourly. In 0.1.0, a longer step only traded accuracy for speed, so it is
     // ignored with a warning. A shorter step is an error.
-    demandStep: removed(
+    demandStep: noLongerSimulated(
       positiveDuration,
       (step) => step >= HOUR,
       "demand always changes hourly; remove it, or set it to 1h",
@@ -215,10 +215,10 @@ export const scenario = section(
     commonCauses,
     randomFaults: translated(flag),
     script: translated(script),
-    traces: applied(named(trace)),
-    quorums: applied(named(quorum)),
+    traces: appliedToModel(named(trace)),
+    quorums: appliedToModel(named(quorum)),
     services: sections(service),
-    cost: applied(cost),
+    cost: appliedToModel(cost),
   },
   { required: ["name", "clusters"] },
 );

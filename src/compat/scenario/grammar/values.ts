@@ -5,7 +5,7 @@ import { quantity } from "../../../scenario/schema/quantities.ts";
 import { time } from "../../../scenario/schema/time.ts";
 import * as current from "../../../scenario/schema/type.ts";
 import { timeOf, withoutRepetition } from "../failures.ts";
-import { hertzOf, isMap, type Old } from "../old.ts";
+import { hertzOf, isMap, type OldYamlMap } from "../old.ts";
 import { either, type GrammarRule, list, map, refined, scalar } from "./rules.ts";
 
 export const text = scalar(current.text);
@@ -117,7 +117,7 @@ const family = refined(
 /** A distribution of durations, in seconds. */
 export const distribution: GrammarRule<Distribution> = either(
   isMap,
-  (written, path, checked) => family(withoutRepetition(written as Old), path, checked),
+  (written, path, checked) => family(withoutRepetition(written as OldYamlMap), path, checked),
   scalar(time),
 );
 

@@ -4,7 +4,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { ShortLists } from "../../../kernel/short-lists.ts";
-import { engineCause } from "../../../model/parts.ts";
+import { builtInCauseIndex } from "../../../model/parts.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
 import type { Maintenance } from "./maintenance.ts";
@@ -45,7 +45,7 @@ export class MaintenanceRequests implements Mechanism {
       this.maintenance.maintain(host, undefined, work);
       return;
     }
-    events.incidentOpened(engineCause(model, "maintenance"), host);
+    events.incidentOpened(builtInCauseIndex(model, "maintenance"), host);
     this.incident[host] = engine.queue.incident + 1;
     this.work[host] = work;
     this.waiting.add(model.hosts[host].cluster, host);

@@ -11,7 +11,7 @@ import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { ShortLists } from "../../../kernel/short-lists.ts";
 import type { Change } from "../../../model/changes.ts";
-import { engineCause } from "../../../model/parts.ts";
+import { builtInCauseIndex } from "../../../model/parts.ts";
 import { RUNNING, STARTING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Hosts } from "../hosts.ts";
@@ -91,7 +91,7 @@ export class Maintenance implements Mechanism {
     const { timers, arrays } = engine;
     const clusterCount = model.clusters.length;
     const hostCount = model.hosts.length;
-    this.cause = engineCause(model, "maintenance");
+    this.cause = builtInCauseIndex(model, "maintenance");
     this.drainTimer = timers.block(hostCount, (host) => this.continueDrain(host));
     this.retryTimer = timers.block(hostCount, (host) => this.retry(host));
     this.workTimer = timers.block(hostCount, (host) => this.workDone(host));

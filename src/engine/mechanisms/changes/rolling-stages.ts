@@ -11,7 +11,7 @@ import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { isSoftwareStage } from "../../../model/causes/infrastructure.ts";
 import { nextTimeWithinHours } from "../../../model/hours.ts";
-import { engineCause } from "../../../model/parts.ts";
+import { builtInCauseIndex } from "../../../model/parts.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Failures } from "../failures/failures.ts";
 import type { HiddenFaults } from "../failures/hidden-faults.ts";
@@ -176,7 +176,7 @@ export class RollingStages implements Mechanism, StageRunner {
     const isUp = (vm: number): boolean => this.deps.isUp(parts.firstInstance + vm);
     for (const vm of subjects.slice(this.begun[change], this.begun[change] + count)) {
       if (!drains.needsDrain(vm) || !isUp(vm)) continue;
-      events.incidentOpened(engineCause(model, "rollout"), parts.firstInstance + vm);
+      events.incidentOpened(builtInCauseIndex(model, "rollout"), parts.firstInstance + vm);
       drains.drainVm(vm);
     }
     const vm = subjects[this.begun[change]];
@@ -214,7 +214,10 @@ export class RollingStages implements Mechanism, StageRunner {
     // Record that work as finished before this rollout starts its own.
     if (this.outFor[part] !== NONE && isUp(part)) this.done(part);
     if (isUp(part)) {
-      events.incidentOpened(engineCause(model, isSoftwareStage(stage) ? "rollout" : "maintenance"), part);
+      events.incidentOpened(
+        builtInCauseIndex(model, isSoftwareStage(stage) ? "rollout" : "maintenance"),
+        part,
+      );
       this.outFor[part] = change;
       this.busy[change]++;
       if (stage.kind === "instance") restart.reboot(subject, duration);

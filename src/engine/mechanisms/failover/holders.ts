@@ -1,7 +1,7 @@
 /** Finds the hosts, instances and domains that hold a service's data, and tracks which have lost it. */
 import { NONE } from "../../../kernel/none.ts";
 import type { Part } from "../../../model/services.ts";
-import { partsUnder } from "../../../model/structure/terms.ts";
+import { transitiveDependencies } from "../../../model/structure/terms.ts";
 import type { Context } from "../context.ts";
 import type { IsUp } from "../is-up.ts";
 
@@ -30,7 +30,7 @@ export class DataHolders {
   /** Returns the component indices of `part` and of everything that it consists of, outermost first. */
   partsOf(part: Part): number[] {
     const { model, parts } = this.context;
-    return partsUnder(model, part).map((each) => parts.of(each));
+    return transitiveDependencies(model, part).map((each) => parts.of(each));
   }
 
   /** Records that `part` has lost its data. `isRestoring` is true if it restores that data by itself. */

@@ -5,22 +5,22 @@ import type { Engine } from "../../../kernel/engine.ts";
 /** The timer that ends a failover, switchover, repair or restore. */
 export const ROLE_STEP_TIMER = 0;
 /** Fires when responders arrive. */
-export const ARRIVAL = 1;
+export const RESPONDER_ARRIVAL_TIMER = 1;
 /** Demotes a primary that has lost its lock. */
-export const LEASE = 2;
+export const LEASE_TIMER = 2;
 /** The timer that moves the primary role back to the first member. */
-export const FAILBACK = 3;
+export const FAILBACK_TIMER = 3;
 /**
  * The timer that makes a standby promote itself while it is cut off from a working primary, which causes a
  * split brain.
  */
-export const SPLIT = 4;
+export const SPLIT_BRAIN_TIMER = 4;
 /** Fires when an empty standby has copied the data. */
 export const STANDBY_REFILL_TIMER = 5;
 /** Stops a former primary that still runs, but is cut off. */
-export const ISOLATION = 6;
+export const ISOLATION_TIMER = 6;
 /** Fires when a primary that had stopped itself can serve again. */
-export const RESTART = 7;
+export const RESTART_TIMER = 7;
 /** The number of timers that each primary role has. */
 export const ROLE_TIMERS = 8;
 

@@ -18,14 +18,14 @@ import { tryRestore } from "../storage/backups.ts";
 import { type CopyDependencies, DataCopies } from "./copies.ts";
 import type { LostWritesAnnouncer } from "./losses.ts";
 import {
-  ARRIVAL,
-  FAILBACK,
-  ISOLATION,
-  LEASE,
-  RESTART,
+  FAILBACK_TIMER,
+  ISOLATION_TIMER,
+  LEASE_TIMER,
+  RESPONDER_ARRIVAL_TIMER,
+  RESTART_TIMER,
   ROLE_STEP_TIMER,
   RoleTimers,
-  SPLIT,
+  SPLIT_BRAIN_TIMER,
   STANDBY_REFILL_TIMER,
 } from "./role-timers.ts";
 import { SplitBrain } from "./split-brain.ts";
@@ -127,7 +127,7 @@ export class PrimaryRole {
 
   /** Returns whether the service has fewer good copies than usual, or its role is yet to move. */
   isUnsettled(): boolean {
-    const isMoving = !this.isHeld || this.timers.isRunning(FAILBACK);
+    const isMoving = !this.isHeld || this.timers.isRunning(FAILBACK_TIMER);
     return isMoving || this.split.rival !== NONE || this.standbys.isAnyBehind();
   }
 
@@ -158,7 +158,7 @@ export class PrimaryRole {
    * failed or recovered.
    */
   arrivalsChanged(): void {
-    if (this.timers.isRunning(ARRIVAL)) this.inIncident(() => this.awaitResponders());
+    if (this.timers.isRunning(RESPONDER_ARRIVAL_TIMER)) this.inIncident(() => this.awaitResponders());
   }
 
   /** Reacts to a change in the members, in their links, or in what a failover needs. */
@@ -171,14 +171,15 @@ export class PrimaryRole {
   }
 
   expired(kind: number): void {
-    if (kind === ARRIVAL) this.beginWork();
+    if (kind === RESPONDER_ARRIVAL_TIMER) this.beginWork();
     else if (kind === ROLE_STEP_TIMER) this.endStep();
-    else if (kind === LEASE) this.release(NONE, true);
-    else if (kind === ISOLATION) this.integers[HAS_STOPPED] = Number(this.copies.isIsolated(this.holder));
-    else if (kind === RESTART) this.integers[HAS_STOPPED] = 0;
-    else if (kind === SPLIT) this.split.timedOut(this.holder);
+    else if (kind === LEASE_TIMER) this.release(NONE, true);
+    else if (kind === ISOLATION_TIMER)
+      this.integers[HAS_STOPPED] = Number(this.copies.isIsolated(this.holder));
+    else if (kind === RESTART_TIMER) this.integers[HAS_STOPPED] = 0;
+    else if (kind === SPLIT_BRAIN_TIMER) this.split.timedOut(this.holder);
     else if (kind === STANDBY_REFILL_TIMER && this.isHeld) this.standbys.seeded(this.holder);
-    else if (kind === FAILBACK && this.isHeld && this.holder !== 0) this.release(0);
+    else if (kind === FAILBACK_TIMER && this.isHeld && this.holder !== 0) this.release(0);
     this.update();
   }
 
@@ -194,8 +195,8 @@ export class PrimaryRole {
     this.standbys.feed(holder);
     const hasLock = this.hasLock();
     times[UNLOCKED] = hasLock ? Infinity : Math.min(times[UNLOCKED], this.now);
-    timers.runWhile(LEASE, !hasLock, lease);
-    timers.runWhile(FAILBACK, copies.points.isRunning(0) && copies.hasNeeds(0), failback);
+    timers.runWhile(LEASE_TIMER, !hasLock, lease);
+    timers.runWhile(FAILBACK_TIMER, copies.points.isRunning(0) && copies.hasNeeds(0), failback);
   }
 
   /** Returns whether the holder can renew its lock, or needs none. */
@@ -235,13 +236,13 @@ export class PrimaryRole {
     integers[TARGET] = isSwitched ? standbys.follower(holder) : target;
     // Without its lock, a synchronous primary cannot drop a standby from its synchronous set, so it
     // acknowledges no more writes.
-    const isBlocked = replication.mode === "synchronous" && (isDemoted || timers.isRunning(LEASE));
+    const isBlocked = replication.mode === "synchronous" && (isDemoted || timers.isRunning(LEASE_TIMER));
     times[LAST_WRITE] = isBlocked ? times[UNLOCKED] : now;
     times[CALLED] = Math.min(times[UNLOCKED], now);
     times[UNLOCKED] = Infinity;
     standbys.cutOff(holder, isGraceful);
-    timers.stop(LEASE);
-    timers.stop(SPLIT);
+    timers.stop(LEASE_TIMER);
+    timers.stop(SPLIT_BRAIN_TIMER);
     integers[STAGE] = BLOCKED;
     integers[INCIDENT] = this.context.engine.queue.incident;
     if (this.data.members.length === 0) return;
@@ -252,7 +253,7 @@ export class PrimaryRole {
     else this.wait(standbys.obstacle(holder) ?? "responders");
     integers[HAS_STOPPED] = Number(isDemoted);
     if (!isDemoted && this.canStopItself && this.copies.isIsolated(holder))
-      timers.start(ISOLATION, failover.lease, times[CALLED]);
+      timers.start(ISOLATION_TIMER, failover.lease, times[CALLED]);
     this.deps.services.faultChanged(service, true, false);
   }
 
@@ -265,7 +266,7 @@ export class PrimaryRole {
     if (!copies.hasData(holder) && rival === NONE) this.standbys.discardOutdated(this.times[LAST_WRITE]);
     const canResume = copies.isUp(holder) && copies.hasData(holder) && this.hasLock();
     const isRestarting = canResume && this.integers[HAS_STOPPED] === 1;
-    this.timers.runWhile(RESTART, isRestarting, this.data.failover.restart ?? 0);
+    this.timers.runWhile(RESTART_TIMER, isRestarting, this.data.failover.restart ?? 0);
     // A failover that is under way continues during the restart, and the first to finish prevails.
     if (isRestarting) this.wait("restart");
     else if (canResume) this.hold(holder);
@@ -279,7 +280,7 @@ export class PrimaryRole {
     const { failover } = this.data;
     const obstacle = standbys.obstacle(holder);
     if (this.integers[STAGE] !== BLOCKED) {
-      if (!this.timers.isRunning(ARRIVAL)) this.wait(obstacle ?? "failover");
+      if (!this.timers.isRunning(RESPONDER_ARRIVAL_TIMER)) this.wait(obstacle ?? "failover");
       else if (obstacle === undefined && this.resumesUnaided()) {
         this.cancelStep();
         this.begin(FAILING_OVER, "failover", failover.takes);
@@ -366,7 +367,7 @@ export class PrimaryRole {
         ? responders.taskFrom(holders.clusterOf(this.copies.partsOf[0]), queue.incident, called)
         : responders.workFrom(crew, queue.incident, called);
     // The timer stays pending if nobody ever arrives, because it marks the step as waiting for responders.
-    this.timers.start(ARRIVAL, 0, Math.min(arrival, Number.MAX_VALUE));
+    this.timers.start(RESPONDER_ARRIVAL_TIMER, 0, Math.min(arrival, Number.MAX_VALUE));
   }
 
   private beginWork(): void {
@@ -429,8 +430,8 @@ export class PrimaryRole {
     const wasWaiting = integers[WAIT] !== NONE;
     if (member !== this.holder) this.times[OWN_LOSS] = 0;
     this.cancelStep();
-    this.timers.stop(ISOLATION);
-    this.timers.stop(RESTART);
+    this.timers.stop(ISOLATION_TIMER);
+    this.timers.stop(RESTART_TIMER);
     integers[HOLDER] = integers[ANNOUNCED] = member;
     integers[STAGE] = HELD;
     integers[WAIT] = NONE;
@@ -447,7 +448,7 @@ export class PrimaryRole {
 
   private cancelStep(): void {
     this.timers.stop(ROLE_STEP_TIMER);
-    this.timers.stop(ARRIVAL);
+    this.timers.stop(RESPONDER_ARRIVAL_TIMER);
   }
 
   /** Runs `action` as part of the incident in which the role was lost. */

@@ -7,7 +7,7 @@ import type { ServiceData } from "../../../model/service-data.ts";
 import type { Context } from "../context.ts";
 import type { DataCopies } from "./copies.ts";
 import type { LostWritesAnnouncer } from "./losses.ts";
-import { type RoleTimers, SPLIT } from "./role-timers.ts";
+import { type RoleTimers, SPLIT_BRAIN_TIMER } from "./role-timers.ts";
 
 export class SplitBrain {
   private readonly context: Context;
@@ -45,7 +45,7 @@ export class SplitBrain {
 
   /**
    * Updates the split-brain state while `holder` is the working primary. Discards the rival's writes if the
-   * rival has reconnected or stopped, and runs the `SPLIT` timer while a standby that is cut off could
+   * rival has reconnected or stopped, and runs the `SPLIT_BRAIN_TIMER` timer while a standby that is cut off could
    * promote itself.
    */
   update(holder: number): void {
@@ -55,7 +55,11 @@ export class SplitBrain {
       this.member[0] = NONE;
       this.losses.announce(service, this.context.engine.queue.now - this.since[0], "split-brain");
     }
-    this.timers.runWhile(SPLIT, this.rival === NONE && this.challengerOf(holder) !== NONE, failover.takes);
+    this.timers.runWhile(
+      SPLIT_BRAIN_TIMER,
+      this.rival === NONE && this.challengerOf(holder) !== NONE,
+      failover.takes,
+    );
   }
 
   /** Starts a split brain: a standby that has timed out waiting for the primary `holder` promotes itself. */

@@ -7,7 +7,7 @@ import type { ReplacementObstacle } from "../../../model/kubernetes.ts";
 import type { Model } from "../../../model/model.ts";
 import type { Part } from "../../../model/services.ts";
 import { nestedHostByInstance } from "../../../model/structure/nesting.ts";
-import { majority, partsUnder } from "../../../model/structure/terms.ts";
+import { majority, transitiveDependencies } from "../../../model/structure/terms.ts";
 import type { Context } from "../context.ts";
 import type { QuorumGroups } from "../quorums/groups.ts";
 import type { NodeController } from "./node-controller.ts";
@@ -68,7 +68,7 @@ function controlPlaneOf({ model, parts }: Context, cluster: number, nodeIn: Int3
     const node = machineOf(model, part, nodeIn);
     return node !== NONE && model.hosts[node].cluster === cluster ? node : NONE;
   };
-  const needed = partsUnder(model, { kind: "service", index: management });
+  const needed = transitiveDependencies(model, { kind: "service", index: management });
   return {
     machines: [...new Set(needed.map(nodeOf))].filter((node) => node !== NONE),
     quorums: needed

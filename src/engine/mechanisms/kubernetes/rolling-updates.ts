@@ -5,7 +5,7 @@
  * update that cannot proceed waits, because nothing rolls it back.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { engineCause } from "../../../model/parts.ts";
+import { builtInCauseIndex } from "../../../model/parts.ts";
 import { POD_UNREADY, POD_UNSCHEDULABLE } from "../changes/obstacles.ts";
 import { RolloutWaits } from "../changes/rollout-waits.ts";
 import type { StageRunner } from "../changes/rollouts.ts";
@@ -53,7 +53,10 @@ export class RollingUpdates implements StageRunner {
   beginStage(change: number, stage: number): void {
     const { model, parts, events, state } = this.context;
     const { subjects } = model.changes[change].stages[stage];
-    events.incidentOpened(engineCause(model, "rollout"), parts.firstCluster + state.clusterOf(subjects[0]));
+    events.incidentOpened(
+      builtInCauseIndex(model, "rollout"),
+      parts.firstCluster + state.clusterOf(subjects[0]),
+    );
     this.groupOfChange[change] = model.instances[subjects[0]].group;
     for (const replica of subjects) this.change[replica] = change;
     this.update(subjects, false);

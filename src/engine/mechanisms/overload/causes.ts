@@ -6,7 +6,7 @@
  * - An incident with the cause "peak load", because the cluster is whole and still lacks capacity there.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { engineCause } from "../../../model/parts.ts";
+import { builtInCauseIndex } from "../../../model/parts.ts";
 import type { Context } from "../context.ts";
 import type { HostClaims } from "./host-claims.ts";
 
@@ -122,7 +122,7 @@ export class OverloadCauses {
     if (this.isDisplaced(cluster) && (!this.isWhole(cluster) || this.isCrowded(host)))
       return this.displacedBy[cluster];
     if (this.peakIncident[cluster] === NONE) {
-      events.incidentOpened(engineCause(model, "peak load"), parts.firstCluster + cluster);
+      events.incidentOpened(builtInCauseIndex(model, "peak load"), parts.firstCluster + cluster);
       this.peakIncident[cluster] = engine.queue.incident;
     }
     return this.peakIncident[cluster];

@@ -8,7 +8,7 @@
 const UNDECIDED = -1;
 
 /** The claims of the instances on one host to one resource. The arrays are reused from host to host. */
-export class Claims {
+export class ResourceClaims {
   /** The amount that each instance asks for, which is not negative. */
   readonly demand: Float64Array;
   /** The amount that each instance is guaranteed if it asks for that much. */

@@ -14,7 +14,7 @@ import type { Demand } from "../demand/demand.ts";
 import type { Instances } from "../instances.ts";
 import { OverloadCauses } from "./causes.ts";
 import type { Degradation } from "./degradation.ts";
-import { Claims } from "./fair-shares.ts";
+import { ResourceClaims } from "./fair-shares.ts";
 import { CAPACITY_CLAIM_TOLERANCE, type HostClaims } from "./host-claims.ts";
 import { ManualRebalancing, type ReliefDeps } from "./relief.ts";
 import { CPU, encodeShortage, incidentOfShortage, MEMORY } from "./shortage.ts";
@@ -49,7 +49,7 @@ export class Overload implements Mechanism {
   private readonly neverStarved: ReadonlySet<number>;
 
   // These scratch arrays have one entry for each instance that is being assessed.
-  private readonly claims: Claims;
+  private readonly claims: ResourceClaims;
   private readonly assessed: Int32Array;
   private readonly lack: Float64Array;
   private readonly shortage: Int32Array;
@@ -65,7 +65,7 @@ export class Overload implements Mechanism {
     this.isShort = engine.arrays.uint8(model.hosts.length);
     this.shortHosts = engine.arrays.int32(model.clusters.length);
     this.neverStarved = selfManagingInstances(model);
-    this.claims = new Claims(model.instances.length);
+    this.claims = new ResourceClaims(model.instances.length);
     this.assessed = new Int32Array(model.instances.length);
     this.lack = new Float64Array(model.instances.length);
     this.shortage = new Int32Array(model.instances.length);

@@ -7,7 +7,7 @@
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { type Cluster, isRebalanced } from "../../../model/clusters.ts";
-import { engineCause } from "../../../model/parts.ts";
+import { builtInCauseIndex } from "../../../model/parts.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Migrations } from "../migration/migration.ts";
@@ -138,7 +138,7 @@ export class ManualRebalancing {
         continue;
       }
       if (work === "none")
-        events.incidentOpened(engineCause(model, "rebalancing"), parts.firstCluster + cluster);
+        events.incidentOpened(builtInCauseIndex(model, "rebalancing"), parts.firstCluster + cluster);
       if (work === "none") work = live === undefined ? "restart" : "migrations";
       this.count(move.instance, source, -1);
       this.count(move.instance, move.target, 1);

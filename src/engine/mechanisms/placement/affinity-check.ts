@@ -12,7 +12,7 @@ import type { ClusterState } from "../../state/state.ts";
  * Returns the other members of the affinity group that must come to `host` with `instance`, or undefined if
  * the group binds the instance to another host.
  */
-export function companionsOf(
+export function affinityPeersToMove(
   state: ClusterState,
   instance: number,
   host: number,

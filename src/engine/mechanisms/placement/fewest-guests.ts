@@ -12,8 +12,8 @@ import type { HostFilter } from "../../state/capacity-index.ts";
 import type { RuleFilter } from "../../state/free-capacity.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
-import { companionsOf } from "./affinity-check.ts";
-import { type HostCheck, IS_HARD } from "./host-check.ts";
+import { affinityPeersToMove } from "./affinity-check.ts";
+import { type HostCheck, IS_HARD_RULE } from "./host-check.ts";
 import type { PlacementOptions } from "./options.ts";
 
 /** The priority of a node that a guest's node affinity does not list. */
@@ -68,7 +68,7 @@ export class FewestGuests {
       .filter((host) => this.check.violatedRule(instance, host, IS_KNOWN) === NONE)
       .filter(
         (host) =>
-          !state.isInAffinityGroup(instance) || companionsOf(state, instance, host, options.isRestart),
+          !state.isInAffinityGroup(instance) || affinityPeersToMove(state, instance, host, options.isRestart),
       )
       .map((host) => ({
         host,
@@ -85,7 +85,7 @@ export class FewestGuests {
   outcome(instance: number, ranking: readonly number[], options: PlacementOptions): number {
     let attempts = options.isRestart ? NODES_PER_RESTART : 1;
     for (const host of ranking) {
-      const refusal = this.check.refusal(instance, host, options, IS_HARD);
+      const refusal = this.check.refusal(instance, host, options, IS_HARD_RULE);
       if (refusal === undefined) return host;
       if (FAILURES.has(refusal) && --attempts === 0) break;
     }

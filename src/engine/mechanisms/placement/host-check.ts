@@ -13,7 +13,7 @@ import { fitsInto } from "../../state/capacity-index.ts";
 import type { RuleFilter } from "../../state/free-capacity.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
-import { companionsOf } from "./affinity-check.ts";
+import { affinityPeersToMove } from "./affinity-check.ts";
 import type { FailoverHosts } from "./failover-hosts.ts";
 import type { PlacementOptions } from "./options.ts";
 
@@ -23,7 +23,7 @@ const REFUSAL_OF_RULE: Readonly<Record<Rule["kind"], PlacementRefusal>> = {
   spread: "spread rule",
 };
 
-export const IS_HARD: RuleFilter = ({ must }) => must;
+export const IS_HARD_RULE: RuleFilter = ({ must }) => must;
 
 /** What one instance, or several together, need of a host's capacity. */
 type Claim = Pick<InstanceGroup, "reservedCpu" | "reservedMemory" | "localDisk">;
@@ -107,9 +107,9 @@ export class HostCheck {
 
   private takesAffinityGroup(instance: number, host: number, options: PlacementOptions): boolean {
     const { state } = this.context;
-    const companions = companionsOf(state, instance, host, options.isRestart);
+    const companions = affinityPeersToMove(state, instance, host, options.isRestart);
     if (companions === undefined) return false;
-    if (companions.some((other) => this.ownRefusal(other, host, options, IS_HARD) !== undefined))
+    if (companions.some((other) => this.ownRefusal(other, host, options, IS_HARD_RULE) !== undefined))
       return false;
     const groups = [instance, ...companions].map((member) => state.groupOf(member));
     const total = {

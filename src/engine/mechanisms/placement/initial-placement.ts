@@ -16,7 +16,7 @@ import { DEFAULT_PLACEMENT } from "./options.ts";
 import { ANY_HOST, type Placement } from "./placement.ts";
 
 /** The mechanisms that the initial placement uses. */
-export interface Placers {
+export interface PlacementMechanisms {
   readonly instances: Instances;
   readonly placement: Placement;
   readonly admission: AdmissionControl;
@@ -29,7 +29,7 @@ export interface Placers {
  * instance on an unspecified host adds 1. An instance without a host adds the total number of instances, so
  * that it outweighs all misplaced ones.
  */
-export function placeAll(context: Context, placers: Placers): number {
+export function placeAll(context: Context, placers: PlacementMechanisms): number {
   const { model, state } = context;
   const { instances, placement, admission, monitor, kubernetes } = placers;
   let penalty = 0;

@@ -8,7 +8,7 @@ import type { Snapshot } from "../../../kernel/arrays.ts";
 import type { Model } from "../../../model/model.ts";
 import { type HostOrderKey, hostOrderKey } from "../../state/host-ranks.ts";
 import type { Context } from "../context.ts";
-import { type Placers, placeAll } from "./initial-placement.ts";
+import { type PlacementMechanisms, placeAll } from "./initial-placement.ts";
 
 /**
  * The maximum number of random placements that a replication tries before it uses the best known placement.
@@ -28,14 +28,14 @@ interface SavedPlacement {
 
 export class PlacementDraws {
   private readonly context: Context;
-  private readonly placers: Placers;
+  private readonly placers: PlacementMechanisms;
   /** The state before any instance is placed, or undefined if every replication has the same placement. */
   private readonly empty: Snapshot | undefined;
   private readonly listed: SavedPlacement;
   private fallback: SavedPlacement | undefined;
 
   /** Places the instances with ties going to the host that is listed first. The engine must be sealed. */
-  constructor(context: Context, placers: Placers) {
+  constructor(context: Context, placers: PlacementMechanisms) {
     this.context = context;
     this.placers = placers;
     const { arrays } = context.engine;

@@ -15,7 +15,7 @@ import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import { FailoverHosts } from "./failover-hosts.ts";
 import { FewestGuests } from "./fewest-guests.ts";
-import { HostCheck, IS_HARD } from "./host-check.ts";
+import { HostCheck, IS_HARD_RULE } from "./host-check.ts";
 import { DEFAULT_PLACEMENT, type PlacementOptions } from "./options.ts";
 import { Weighers } from "./weighers.ts";
 
@@ -29,7 +29,7 @@ export interface RefusedPlacement {
 export const ANY_HOST: HostFilter = () => true;
 
 const RULES_OF_STRENGTH: Readonly<Record<"must" | "should", RuleFilter>> = {
-  must: IS_HARD,
+  must: IS_HARD_RULE,
   should: ({ must }) => !must,
 };
 const IS_HARD_PIN: RuleFilter = ({ kind, must }) => must && kind === "pin";

@@ -17,7 +17,7 @@ import type { Context, Mechanism, PartFilter } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
 import { QuorumClients } from "./clients.ts";
 import { Elections } from "./elections.ts";
-import { QuorumMembers, SEVERED_AND_DOWN, SEVERED_AND_UP } from "./members.ts";
+import { CUT_OFF_AND_DOWN, CUT_OFF_AND_UP, QuorumMembers } from "./members.ts";
 import { MissedWrites } from "./missed-writes.ts";
 import { QuorumRebuilds } from "./rebuilds.ts";
 import { Replacements } from "./replacements.ts";
@@ -113,7 +113,7 @@ export class QuorumGroups implements Mechanism {
     for (let i = start[part]; i < start[part + 1]; i++) {
       const member = items[i];
       if (this.members.severed[member] === 0) this.setUp(member, up);
-      else this.members.severed[member] = up ? SEVERED_AND_UP : SEVERED_AND_DOWN;
+      else this.members.severed[member] = up ? CUT_OFF_AND_UP : CUT_OFF_AND_DOWN;
     }
   }
 
@@ -127,7 +127,7 @@ export class QuorumGroups implements Mechanism {
         const part = this.members.memberPart[member];
         if (isInside(part) === severs || (this.members.severed[member] !== 0) === severs) continue;
         const isUp = this.members.isRunning(member);
-        this.members.severed[member] = severs ? (isUp ? SEVERED_AND_UP : SEVERED_AND_DOWN) : 0;
+        this.members.severed[member] = severs ? (isUp ? CUT_OFF_AND_UP : CUT_OFF_AND_DOWN) : 0;
         this.context.events.memberSevered(group, part, severs);
         if (isUp) this.setUp(member, !severs);
       }

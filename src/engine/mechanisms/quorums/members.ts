@@ -9,14 +9,14 @@ import type { Context } from "../context.ts";
  * The nonzero values of `QuorumMembers.severed`. They record whether a member that a partition has cut off is
  * itself up or down.
  */
-export const SEVERED_AND_UP = 1;
-export const SEVERED_AND_DOWN = 2;
+export const CUT_OFF_AND_UP = 1;
+export const CUT_OFF_AND_DOWN = 2;
 
 /**
  * The reason that a running member does not respond. A "pause", such as a stun or a live migration's
  * switchover, is known to be long enough to count as downtime. A "hang" lasts until storage returns.
  */
-export type Silence = "pause" | "hang";
+export type UnresponsiveReason = "pause" | "hang";
 
 export class QuorumMembers {
   /**
@@ -46,7 +46,7 @@ export class QuorumMembers {
   /** For each member, 1 while it is available and not severed. */
   readonly up: Uint8Array;
   /**
-   * For each member, `SEVERED_AND_UP` or `SEVERED_AND_DOWN` while a partition cuts it off from the side on
+   * For each member, `CUT_OFF_AND_UP` or `CUT_OFF_AND_DOWN` while a partition cuts it off from the side on
    * which its group continues, and otherwise 0.
    */
   readonly severed: Uint8Array;
@@ -83,7 +83,7 @@ export class QuorumMembers {
   }
 
   isRunning(member: number): boolean {
-    return this.up[member] === 1 || this.severed[member] === SEVERED_AND_UP;
+    return this.up[member] === 1 || this.severed[member] === CUT_OFF_AND_UP;
   }
 
   /**
@@ -141,7 +141,7 @@ export class QuorumMembers {
    * Returns whether the unavailable component `part` is paused or hung, either itself or through a VM that it
    * is nested in. Returns undefined if it has crashed or has lost its network.
    */
-  silenceOf(part: number): Silence | undefined {
+  silenceOf(part: number): UnresponsiveReason | undefined {
     const { model, state, parts } = this.context;
     if (part >= parts.firstDomain) return undefined;
     if (part < parts.firstInstance) {

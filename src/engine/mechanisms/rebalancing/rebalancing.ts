@@ -6,7 +6,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { isRebalanced } from "../../../model/clusters.ts";
-import { engineCause } from "../../../model/parts.ts";
+import { builtInCauseIndex } from "../../../model/parts.ts";
 import {
   isDeschedulerStrategy,
   type RebalancingPolicy,
@@ -83,7 +83,7 @@ export class Rebalancing implements Mechanism {
       const balance = new ClusterBalance(context, { migrations, demand, placement, evictions }, index);
       return { balance, moves: new STRATEGIES[cluster.rebalancing.strategy](balance) };
     });
-    this.cause = engineCause(model, "rebalancing");
+    this.cause = builtInCauseIndex(model, "rebalancing");
     this.timer = engine.timers.block(model.clusters.length, (cluster) => this.run(cluster));
     this.missed = engine.arrays.uint8(model.clusters.length);
   }

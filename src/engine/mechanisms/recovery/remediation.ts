@@ -10,7 +10,7 @@
  */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
-import type { RecoveryPolicy, WithheldBy } from "../../../model/policies/recovery.ts";
+import type { NotDeclaredDeadReason, RecoveryPolicy } from "../../../model/policies/recovery.ts";
 import { HOST_UP } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { BmcPower } from "./bmc-power.ts";
@@ -164,7 +164,7 @@ export class Remediation implements Mechanism {
     }
   }
 
-  private obstacleTo(host: number): WithheldBy | undefined {
+  private obstacleTo(host: number): NotDeclaredDeadReason | undefined {
     const { model } = this.context;
     const { cluster } = model.hosts[host];
     const { recovery, controllers } = model.clusters[cluster];
@@ -217,7 +217,7 @@ export class Remediation implements Mechanism {
     else events.hostDeclaredDead(host);
   }
 
-  private abandon(host: number, reason: WithheldBy): void {
+  private abandon(host: number, reason: NotDeclaredDeadReason): void {
     this.step[host] = ABANDONED;
     this.context.events.verdictWithheld(host, reason);
   }

@@ -12,9 +12,9 @@ import type { Context } from "../context.ts";
 /**
  * The wait reason of an instance in the restart queue when neither `WAITS_FOR_HOST` nor `WAITS_FOR_CAPACITY`
  * is known to apply. Those reasons are bit flags, and this value has no flag set. A bitwise AND over the
- * queue gives the reason that all its instances share, or `WAITS_FOR_OTHER` if they share none.
+ * queue gives the reason that all its instances share, or `WAIT_REASON_UNKNOWN` if they share none.
  */
-export const WAITS_FOR_OTHER = 0;
+export const WAIT_REASON_UNKNOWN = 0;
 /**
  * The flag for a queued instance that found no host to restart on, for either of two reasons. The hosts may
  * be full, or they may be at their limit of concurrent restarts. `WAITS_FOR_CAPACITY` narrows this to the
@@ -51,12 +51,12 @@ export class RestartShortages {
   // resource needs and placement rules.
   // - `cluster`: the cluster whose queue is being scanned.
   // - `shortageBefore`: what all queued instances were waiting for at the previous scan, such as free
-  //   capacity. It is `WAITS_FOR_OTHER` if unknown.
+  //   capacity. It is `WAIT_REASON_UNKNOWN` if unknown.
   // - `kindsBefore`: how many kinds were still queued after the previous scan.
   // - `pass`: the sequence number of this scan.
   // - `staysIn`: for each kind, the number of the last scan that left such an instance in the queue.
   private cluster = 0;
-  private shortageBefore = WAITS_FOR_OTHER;
+  private shortageBefore = WAIT_REASON_UNKNOWN;
   private kindsBefore = 0;
   private pass = 0;
   private readonly staysIn: Float64Array;
@@ -108,7 +108,7 @@ export class RestartShortages {
    * joined the queue or may now be waiting for something else.
    */
   changed(instance: number): void {
-    this.commonShortage[this.context.state.clusterOf(instance)] = WAITS_FOR_OTHER;
+    this.commonShortage[this.context.state.clusterOf(instance)] = WAIT_REASON_UNKNOWN;
   }
 
   /** Starts a pass over the restart queue of `cluster`. */
@@ -116,7 +116,7 @@ export class RestartShortages {
     const changes = this.context.state.totals.hostChanges[cluster];
     this.cluster = cluster;
     this.shortageBefore =
-      this.hostChanges[cluster] === changes ? this.commonShortage[cluster] : WAITS_FOR_OTHER;
+      this.hostChanges[cluster] === changes ? this.commonShortage[cluster] : WAIT_REASON_UNKNOWN;
     this.kindsBefore = this.kinds[cluster];
     this.hostChanges[cluster] = changes;
     this.commonShortage[cluster] = WAITS_FOR_CAPACITY;
@@ -137,7 +137,7 @@ export class RestartShortages {
 
   /**
    * Records that `instance` stays in the restart queue. `shortage` tells what it is waiting for: any host
-   * (`WAITS_FOR_HOST`), free capacity on a host (`WAITS_FOR_CAPACITY`) or something else (`WAITS_FOR_OTHER`).
+   * (`WAITS_FOR_HOST`), free capacity on a host (`WAITS_FOR_CAPACITY`) or something else (`WAIT_REASON_UNKNOWN`).
    */
   stays(instance: number, shortage: number): void {
     const kind = this.kindOf[instance];
@@ -162,11 +162,11 @@ export class RestartShortages {
   /**
    * Returns the cached reason why an instance with the same resource needs and placement rules as `instance`
    * has just failed to be placed: no suitable host (`WAITS_FOR_HOST`) or no free capacity
-   * (`WAITS_FOR_CAPACITY`). Returns `WAITS_FOR_OTHER` if nothing is cached.
+   * (`WAITS_FOR_CAPACITY`). Returns `WAIT_REASON_UNKNOWN` if nothing is cached.
    */
   cachedShortageOf(instance: number): number {
     const kind = this.kindOf[instance];
-    return this.failedAfter[kind] === this.epoch ? this.found[kind] : WAITS_FOR_OTHER;
+    return this.failedAfter[kind] === this.epoch ? this.found[kind] : WAIT_REASON_UNKNOWN;
   }
 
   /**

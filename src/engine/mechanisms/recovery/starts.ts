@@ -27,7 +27,7 @@ import type { Detection } from "./detection.ts";
 import { neededByClusterManagement } from "./management-needs.ts";
 import { PowerOns } from "./power-ons.ts";
 import type { ReservedHosts } from "./reserved-hosts.ts";
-import { RestartShortages, WAITS_FOR_CAPACITY, WAITS_FOR_HOST, WAITS_FOR_OTHER } from "./shortages.ts";
+import { RestartShortages, WAIT_REASON_UNKNOWN, WAITS_FOR_CAPACITY, WAITS_FOR_HOST } from "./shortages.ts";
 import { StartFailures } from "./start-failures.ts";
 import { WaitingList } from "./waiting-list.ts";
 
@@ -70,11 +70,11 @@ export class InstanceStarts {
   private isStorageLost = false;
   /**
    * What the most recent attempt to start an instance had to wait for, such as a host (`WAITS_FOR_HOST`).
-   * `WAITS_FOR_OTHER` means that the reason is unknown.
+   * `WAIT_REASON_UNKNOWN` means that the reason is unknown.
    */
-  private shortage = WAITS_FOR_OTHER;
+  private shortage = WAIT_REASON_UNKNOWN;
   private readonly leaves = (instance: number) => {
-    this.shortage = WAITS_FOR_OTHER;
+    this.shortage = WAIT_REASON_UNKNOWN;
     const leaves = this.attempt(instance, this.cluster);
     if (leaves) this.shortages.left();
     else this.shortages.stays(instance, this.shortage);
@@ -467,8 +467,8 @@ export class InstanceStarts {
       ? NONE
       : this.deps.reservedHosts.targetFor(this.lostOn[instance]);
     if (reserved !== NONE) return this.attemptOnReservedHost(instance, reserved, cluster);
-    let shortage = isNew ? WAITS_FOR_OTHER : this.shortages.cachedShortageOf(instance);
-    if (shortage === WAITS_FOR_OTHER) {
+    let shortage = isNew ? WAIT_REASON_UNKNOWN : this.shortages.cachedShortageOf(instance);
+    if (shortage === WAIT_REASON_UNKNOWN) {
       // An instance that has never run gets an ordinary placement, which breaks no rules and uses no failover
       // hosts.
       const options = isNew ? DEFAULT_PLACEMENT : this.restartOptions[cluster];
@@ -558,7 +558,7 @@ export class InstanceStarts {
     this.markBlocked(instance);
     this.giveUp(instance);
     if (!this.people.areWorkingOn(instance)) return true;
-    this.shortage = WAITS_FOR_OTHER;
+    this.shortage = WAIT_REASON_UNKNOWN;
     this.capacityFreed(this.context.state.clusterOf(instance));
     return false;
   }

@@ -9,7 +9,7 @@ import { NONE } from "../../../kernel/none.ts";
 import { type Arbitration, partOfSide } from "../../../model/arbitration.ts";
 import { majority } from "../../../model/structure/terms.ts";
 import type { Context } from "../context.ts";
-import { EVERYWHERE, type SiteMap } from "./site-map.ts";
+import { ALL_SITES_MASK, type SiteMap } from "./site-map.ts";
 
 /** The copies of a datastore's data. A `side` is a position in `Arbitration.sides`. */
 export interface StoredCopies {
@@ -185,7 +185,7 @@ export class DatastoreArbiter {
 
   private isWitnessReached(): boolean {
     const { map, witness } = this;
-    if (!this.hasWitnessIn(EVERYWHERE)) return false;
+    if (!this.hasWitnessIn(ALL_SITES_MASK)) return false;
     const site = map.siteOf(witness);
     return this.rules.sides.some((_, side) => map.reaches(site, map.siteOf(this.copies.holdersOf(side)[0])));
   }

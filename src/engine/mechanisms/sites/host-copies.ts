@@ -5,8 +5,8 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { Arbitration } from "../../../model/arbitration.ts";
 import {
-  ANY_COPY,
-  BY_REPLICAS,
+  AVAILABLE_BY_REPLICA_COUNT,
+  AVAILABLE_WITH_ANY_COPY,
   NO_MAJORITY,
   REPLICA_ABSENT,
   REPLICA_CURRENT,
@@ -67,7 +67,8 @@ export class HostCopies implements StoredCopies {
     if (this.firstSet === NONE) return;
     const lacksWitness =
       !hasWitness && this.volumes.replicas.sets.store[this.firstSet].witnessAt !== undefined;
-    const whileWriting = owner !== NONE ? ANY_COPY : lacksWitness ? WITNESS_CUT_OFF : BY_REPLICAS;
+    const whileWriting =
+      owner !== NONE ? AVAILABLE_WITH_ANY_COPY : lacksWitness ? WITNESS_CUT_OFF : AVAILABLE_BY_REPLICA_COUNT;
     this.volumes.setRule(this.store, mayWrite ? whileWriting : NO_MAJORITY);
   }
 

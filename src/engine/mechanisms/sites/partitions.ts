@@ -15,7 +15,7 @@ import { type GhostDependencies, GhostVms } from "./ghosts.ts";
 import { HostCopies } from "./host-copies.ts";
 import { Mirrors } from "./mirrors.ts";
 import { SideRanking } from "./side-ranking.ts";
-import { EVERYWHERE, SiteMap } from "./site-map.ts";
+import { ALL_SITES_MASK, SiteMap } from "./site-map.ts";
 import { SlowLinks } from "./slow-links.ts";
 
 export interface PartitionDependencies extends GhostDependencies {
@@ -73,8 +73,8 @@ export class Partitions implements Mechanism {
     this.ranking = new SideRanking(context, map, deps.quorums);
     this.ghosts = new GhostVms(context, map, arbiters, deps);
     this.clusters = outermostFirst(model);
-    this.sideOfCluster = engine.arrays.int32(model.clusters.length).fill(EVERYWHERE);
-    this.sideOfQuorum = engine.arrays.int32(model.quorums.length).fill(EVERYWHERE);
+    this.sideOfCluster = engine.arrays.int32(model.clusters.length).fill(ALL_SITES_MASK);
+    this.sideOfQuorum = engine.arrays.int32(model.quorums.length).fill(ALL_SITES_MASK);
   }
 
   hasUnfinishedWork(): boolean {
@@ -91,15 +91,15 @@ export class Partitions implements Mechanism {
     const sides = this.map.sides();
     for (const cluster of this.clusters) {
       const arbiters = this.arbitersOf[cluster];
-      const side = sides.length === 1 ? EVERYWHERE : this.ranking.ofCluster(cluster, arbiters, sides);
-      const isSplit = side !== EVERYWHERE || this.sideOfCluster[cluster] !== EVERYWHERE;
+      const side = sides.length === 1 ? ALL_SITES_MASK : this.ranking.ofCluster(cluster, arbiters, sides);
+      const isSplit = side !== ALL_SITES_MASK || this.sideOfCluster[cluster] !== ALL_SITES_MASK;
       this.sideOfCluster[cluster] = side;
       if (isSplit) this.severHosts(cluster, this.ranking.ofHosts(cluster, arbiters, sides, side));
       for (const arbiter of arbiters) arbiter.update(side);
       if (isSplit || arbiters.length > 0) this.ghosts.update(cluster);
     }
     for (let group = 0; group < this.sideOfQuorum.length; group++) {
-      if (sides.length === 1 && this.sideOfQuorum[group] === EVERYWHERE) continue;
+      if (sides.length === 1 && this.sideOfQuorum[group] === ALL_SITES_MASK) continue;
       const side = this.ranking.ofQuorum(group, sides);
       this.sideOfQuorum[group] = side;
       this.deps.quorums.confine(group, (part) => this.map.isOn(side, part));

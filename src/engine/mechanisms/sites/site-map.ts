@@ -4,16 +4,16 @@
  * component outside these sites has the empty mask, so it belongs to every side of a partition.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { linkedSites, siteAround, siteOfDomain } from "../../../model/sites.ts";
+import { enclosingSite, linkedSites, siteOfDomain } from "../../../model/sites.ts";
 import { HOST_UP, RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Dependencies } from "../failures/dependencies.ts";
 import type { Impairments } from "../failures/impairments.ts";
 
 /** The bit mask of all sites. It is the only side while there is no partition. */
-export const EVERYWHERE = -1;
+export const ALL_SITES_MASK = -1;
 
-const WHOLE: readonly number[] = [EVERYWHERE];
+const WHOLE: readonly number[] = [ALL_SITES_MASK];
 
 /** Two sites, as a mask, and the fraction of the normal bandwidth that remains between them. */
 interface SlowPair {
@@ -42,7 +42,7 @@ export class SiteMap {
     const sites = linkedSites(domains);
     const maskOf = (site: number): number => (site === NONE ? 0 : 1 << sites.indexOf(site));
     this.ofHost = Int32Array.from(hosts, ({ requirements }) =>
-      maskOf(siteAround(domains, requirements, sites)),
+      maskOf(enclosingSite(domains, requirements, sites)),
     );
     this.ofDomain = Int32Array.from(domains, (_, domain) => maskOf(siteOfDomain(domains, domain, sites)));
     const links = domains.flatMap(({ between }, link) => (between === undefined ? [] : [{ link, between }]));
@@ -124,7 +124,7 @@ export class SiteMap {
   }
 
   isOn(side: number, part: number): boolean {
-    return side === EVERYWHERE || (this.siteOf(part) & ~side) === 0;
+    return side === ALL_SITES_MASK || (this.siteOf(part) & ~side) === 0;
   }
 
   /**

@@ -29,11 +29,11 @@ export const REPLICA_ABSENT = 3;
  * The default availability rule of a datastore: a volume is up while enough of its replicas and witnesses
  * accept writes. The arbiter of a stretched datastore can switch to one of the three rules that follow.
  */
-export const BY_REPLICAS = 0;
+export const AVAILABLE_BY_REPLICA_COUNT = 0;
 /** The availability rule under which the witness has no vote, because it cannot be reached. */
 export const WITNESS_CUT_OFF = 1;
 /** The availability rule under which any up-to-date copy is enough, because one site owns the data. */
-export const ANY_COPY = 2;
+export const AVAILABLE_WITH_ANY_COPY = 2;
 /**
  * The availability rule under which all volumes are down, because the datastore lacks a majority of the
  * votes.
@@ -56,7 +56,7 @@ export class Replicas {
    * returned. They count toward the write quorum although they are not yet up to date.
    */
   readonly peered: BitSet;
-  /** For each datastore, the rule by which its volumes are available, such as `BY_REPLICAS`. */
+  /** For each datastore, the rule by which its volumes are available, such as `AVAILABLE_BY_REPLICA_COUNT`. */
   readonly rule: Uint8Array;
   /**
    * The replicas and witnesses (tie-breaking voters without data) that are out of date, empty or missing, or
@@ -356,8 +356,9 @@ export class Replicas {
     const rule = this.rule[storeIndex[set]];
     const copiesGone = this.slotsWith(set, firstWitness[set], isGone);
     if (rule === NO_MAJORITY || copiesGone >= copies[set]) return false;
-    if (rule === BY_REPLICAS) return this.slotsWith(set, firstReplica[set + 1], isOut) <= tolerance[set];
-    return rule === ANY_COPY || copiesGone < tolerance[set];
+    if (rule === AVAILABLE_BY_REPLICA_COUNT)
+      return this.slotsWith(set, firstReplica[set + 1], isOut) <= tolerance[set];
+    return rule === AVAILABLE_WITH_ANY_COPY || copiesGone < tolerance[set];
   }
 
   /**

@@ -3,11 +3,11 @@
  * accordingly.
  */
 
-import { stateRefusal } from "../../../catalog/checks/refusal.ts";
+import { refusalForState } from "../../../catalog/checks/refusal.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import type { InventoryCluster, InventoryHost, Vm } from "../../inventory.ts";
-import { addFact, limitHosts, recordInputs } from "../../restrictions.ts";
+import { addVmRestriction, limitHosts, recordMissingCheckInputs } from "../../restrictions.ts";
 import { type CheckedCluster, launcherNeedsFromPod, limitByLauncher } from "../kubevirt-launchers.ts";
 import { checkLauncherLimits, type Launchers } from "./launcher-limits.ts";
 import { replicaHostsByVolume, replicaReserves } from "./longhorn.ts";
@@ -44,7 +44,7 @@ export function addKubevirtCompanions(
   for (const vm of cluster.vms)
     for (const name of vm.claims ?? []) {
       if (!claims.has(keyOf({ name, namespace: vm.namespace }))) {
-        recordInputs(cluster, { disks: false, replicas: false });
+        recordMissingCheckInputs(cluster, { disks: false, replicas: false });
         continue;
       }
       const claim = volumes.factsOf({ metadata: identityOf(vm) }, name);
@@ -98,9 +98,9 @@ function addRequests(cluster: InventoryCluster, pods: readonly PodManifest[]): L
 
 function checkReach(cluster: InventoryCluster, vm: Vm, name: string, claim: ClaimFacts): void {
   if (claim.isSingleNode && !vm.isKnownMigratable)
-    addFact(vm, "disks", "immovable", `has the claim ${name}, which is not ReadWriteMany`);
+    addVmRestriction(vm, "disks", "immovable", `has the claim ${name}, which is not ReadWriteMany`);
   if (claim.unreachable)
-    addFact(
+    addVmRestriction(
       vm,
       "disks",
       "doubt",
@@ -111,7 +111,7 @@ function checkReach(cluster: InventoryCluster, vm: Vm, name: string, claim: Clai
   if (names.size === 0) return;
   limitHosts(cluster, vm, {
     check: "disks",
-    refusal: stateRefusal("out of the reach of its volume"),
+    refusal: refusalForState("out of the reach of its volume"),
     key: String([...names]),
     accepts: (host) => names.has(host.name),
   });
@@ -128,7 +128,7 @@ function checkReplicas(
   const subject = keyOf(identityOf(vm));
   if (holders === undefined) {
     if (onNodes?.software !== "longhorn") return;
-    recordInputs(cluster, { replicas: false });
+    recordMissingCheckInputs(cluster, { replicas: false });
     const text = `The exports do not say which node has the only replica of the volume ${name} of ${subject}.`;
     if (onNodes.copies === 1) doubts.push({ check: "replicas", text });
     return;

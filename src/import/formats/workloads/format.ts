@@ -15,7 +15,7 @@ import type { Inventory, InventoryCluster, InventoryKubernetes, Note } from "../
 import { addNote, createNote } from "../../notes/add.ts";
 import { NOTE_CATALOG } from "../../notes/catalog.ts";
 import { printedText } from "../../notes/wording.ts";
-import { folderOf, nearestTo } from "../file-names.ts";
+import { folderOf, nearestInFolderTree } from "../file-names.ts";
 import type { Format, IrrelevantParts } from "../format.ts";
 import { isKubevirtObject } from "../kubernetes.ts";
 import { isListedCluster, type ListedCluster } from "../kubernetes-nodes.ts";
@@ -148,7 +148,7 @@ function filesByCluster(
     );
     const runsPods = ({ nodes }: ListedCluster): boolean => nodes.some(({ name }) => nodeNames.has(name));
     const nearestKubevirt = (among: typeof kubevirtFolders): InventoryCluster | undefined =>
-      nearestTo(folderOf(listing), among).at(0)?.cluster;
+      nearestInFolderTree(folderOf(listing), among).at(0)?.cluster;
     if (!clusters.some(runsPods) && [...nodeNames].some((name) => hypervisors.has(name)))
       return nearestKubevirt(
         kubevirtFolders.filter(({ cluster }) => cluster.hosts.some(({ name }) => nodeNames.has(name))),
@@ -160,12 +160,12 @@ function filesByCluster(
         .split(/[^a-z0-9]+/)
         .filter(Boolean)
         .join("-")}-`;
-    const best = narrowCandidates(nearestTo(folderOf(listing), likely), [
+    const best = narrowCandidates(nearestInFolderTree(folderOf(listing), likely), [
       ({ name }) => words(basename(listing.file)).includes(words(name)),
     ]);
     // A file without pods belongs to a KubeVirt cluster if it is nearer to that cluster's files.
     const isSure = best.some((cluster) => cluster.files.includes(listing.file) || runsPods(cluster));
-    const nearest = nearestTo(folderOf(listing), [...best, ...kubevirtFolders]);
+    const nearest = nearestInFolderTree(folderOf(listing), [...best, ...kubevirtFolders]);
     if (!isSure && !best.some((cluster) => nearest.includes(cluster)))
       return nodeNames.size === 0 ? nearestKubevirt(kubevirtFolders) : undefined;
     if (best.length > 1) guessed.push({ name: basename(listing.file) });

@@ -6,9 +6,9 @@
 import { valueAt } from "../../../scenario/paths.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import type { InventoryCluster, Vm } from "../../inventory.ts";
-import { addFact, factOf } from "../../restrictions.ts";
+import { addVmRestriction, findVmRestriction } from "../../restrictions.ts";
 import { meetsAll, requirementsOf } from "../kubernetes-selectors.ts";
-import { drainOf } from "../kubevirt-checks.ts";
+import { drainMethodOf } from "../kubevirt-checks.ts";
 import type { Manifests } from "./manifests.ts";
 import { keyOf, namespaceOf } from "./objects.ts";
 import { isLive, isReady } from "./pods.ts";
@@ -32,8 +32,8 @@ export function checkLauncherLimits(
     manifests.rawOf(kind).size + manifests.rawOf("CSINode").size > 0;
   if (isExported("ResourceQuota")) cluster.facts.missingInputs.delete("quotas");
   if (isExported("PodDisruptionBudget")) cluster.facts.missingInputs.delete("budgets");
-  const migrating = cluster.vms.filter((vm) => drainOf(cluster, vm) === "migration");
-  const restarting = cluster.vms.filter((vm) => drainOf(cluster, vm) === "restart");
+  const migrating = cluster.vms.filter((vm) => drainMethodOf(cluster, vm) === "migration");
+  const restarting = cluster.vms.filter((vm) => drainMethodOf(cluster, vm) === "restart");
   for (const quota of manifests.read("ResourceQuota", QUOTA))
     for (const vm of migrating.filter(({ namespace }) => namespace === namespaceOf(quota.metadata)))
       checkQuota(cluster, manifests, quota, vm, launchers.get(vm));
@@ -52,7 +52,7 @@ function checkQuota(
   const pod = launcher?.spec;
   if (pod === undefined) {
     if (Object.keys(spec.hard).some((resource) => OF_EVERY_POD.test(resource)))
-      addFact(
+      addVmRestriction(
         vm,
         "quotas",
         "migration doubt",
@@ -77,9 +77,9 @@ function checkQuota(
   });
   if (exceeded === undefined) return;
   if (platform !== "harvester")
-    addFact(vm, "quotas", "blocks", `${needs} refuses for its limit on ${exceeded}`);
+    addVmRestriction(vm, "quotas", "blocks", `${needs} refuses for its limit on ${exceeded}`);
   else
-    addFact(
+    addVmRestriction(
       vm,
       "quotas",
       "migration doubt",
@@ -100,7 +100,7 @@ function checkBudgets(
       .filter((budget) => selects(budget, vm))
       .map(({ metadata }) => metadata.name);
     if (names.length > 1)
-      addFact(
+      addVmRestriction(
         vm,
         "budgets",
         "blocks",
@@ -116,11 +116,16 @@ function checkBudgets(
     for (const [, together] of grouped(selected, ({ host }) => host)) {
       // A VM that the drain shuts down never becomes ready again, so it permanently uses one of the
       // disruptions that the budget allows.
-      const stayingOff = together.filter((vm) => factOf(vm, "stops")).length;
+      const stayingOff = together.filter((vm) => findVmRestriction(vm, "stops")).length;
       for (const vm of together) {
-        if (allowed === 0) addFact(vm, "budgets", "blocks", `${refused} allows no disruption`);
+        if (allowed === 0) addVmRestriction(vm, "budgets", "blocks", `${refused} allows no disruption`);
         else if (stayingOff >= allowed && together.length > allowed)
-          addFact(vm, "budgets", "migration doubt", `${refused} refuses that once another VM has stayed off`);
+          addVmRestriction(
+            vm,
+            "budgets",
+            "migration doubt",
+            `${refused} refuses that once another VM has stayed off`,
+          );
       }
     }
   }

@@ -4,10 +4,10 @@ import type { HostReserve } from "../../../analysis/whatif/site.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import type { KubernetesNode } from "../../node.ts";
 import type { Manifests } from "./manifests.ts";
-import { IDENTITY, maybe, text } from "./schemas.ts";
+import { IDENTITY, missingOrNull, text } from "./schemas.ts";
 
 const REPLICA = z.object({
-  metadata: z.object({ ...IDENTITY, deletionTimestamp: maybe(z.unknown()) }),
+  metadata: z.object({ ...IDENTITY, deletionTimestamp: missingOrNull(z.unknown()) }),
   spec: z.object({ volumeName: text, nodeID: text, failedAt: text, healthyAt: text }),
 });
 

@@ -5,51 +5,53 @@
 import { z } from "zod";
 import { LENIENT_LABELS, optionalList } from "../kubernetes.ts";
 import { LABEL_SELECTOR } from "../kubernetes-selectors.ts";
-import { anyPort, anyText, IDENTITY, METADATA, maybe, text } from "./schemas.ts";
+import { anyPort, IDENTITY, METADATA, missingOrNull, text, textOrEmpty } from "./schemas.ts";
 
 export const SERVICE = z.object({
   metadata: z.object({ ...IDENTITY, ownerReferences: z.array(z.unknown()).optional().catch(undefined) }),
-  spec: maybe(
+  spec: missingOrNull(
     z.object({
       type: text,
       selector: LENIENT_LABELS,
       ports: optionalList(
         z.object({
-          name: anyText,
+          name: textOrEmpty,
           port: anyPort,
-          protocol: anyText,
-          targetPort: z.union([z.number(), anyText]),
+          protocol: textOrEmpty,
+          targetPort: z.union([z.number(), textOrEmpty]),
         }),
       ).catch([]),
-      externalName: anyText,
-      externalTrafficPolicy: anyText,
-      internalTrafficPolicy: anyText,
+      externalName: textOrEmpty,
+      externalTrafficPolicy: textOrEmpty,
+      internalTrafficPolicy: textOrEmpty,
     }),
   ),
 });
 
-export const CONFIG_MAP = z.object({ metadata: METADATA, data: z.record(z.string(), anyText).catch({}) });
+export const CONFIG_MAP = z.object({ metadata: METADATA, data: z.record(z.string(), textOrEmpty).catch({}) });
 
 export const INGRESS_CLASS_KEY = "kubernetes.io/ingress.class";
 export const DEFAULT_INGRESS_KEY = "ingressclass.kubernetes.io/is-default-class";
 
 const ANNOTATED = z.object({
   ...IDENTITY,
-  annotations: maybe(z.record(z.string(), z.union([z.boolean().transform(String), anyText]))),
+  annotations: missingOrNull(z.record(z.string(), z.union([z.boolean().transform(String), textOrEmpty]))),
 });
-const BACKEND = maybe(z.object({ service: maybe(z.object({ name: text })), serviceName: text }));
+const BACKEND = missingOrNull(
+  z.object({ service: missingOrNull(z.object({ name: text })), serviceName: text }),
+);
 
 export const INGRESS = z.object({
   metadata: ANNOTATED,
-  spec: maybe(
+  spec: missingOrNull(
     z.object({
       ingressClassName: text,
       defaultBackend: BACKEND,
       backend: BACKEND,
       rules: optionalList(
         z.object({
-          host: anyText.optional(),
-          http: maybe(z.object({ paths: optionalList(z.object({ backend: BACKEND })) })),
+          host: textOrEmpty.optional(),
+          http: missingOrNull(z.object({ paths: optionalList(z.object({ backend: BACKEND })) })),
         }),
       ),
     }),
@@ -62,14 +64,14 @@ export const INGRESS = z.object({
  */
 export const CONTROLLER_CLASS = z.object({
   metadata: ANNOTATED,
-  spec: maybe(z.object({ controller: text, controllerName: text, gatewayClassName: text })),
+  spec: missingOrNull(z.object({ controller: text, controllerName: text, gatewayClassName: text })),
 });
 
-const TARGET = z.object({ ...IDENTITY, kind: text, weight: maybe(z.number()) });
+const TARGET = z.object({ ...IDENTITY, kind: text, weight: missingOrNull(z.number()) });
 
 export const GATEWAY_ROUTE = z.object({
   metadata: METADATA,
-  spec: maybe(
+  spec: missingOrNull(
     z.object({
       parentRefs: optionalList(TARGET),
       rules: optionalList(z.object({ backendRefs: optionalList(TARGET) })),
@@ -79,11 +81,11 @@ export const GATEWAY_ROUTE = z.object({
 
 export const OPENSHIFT_ROUTE = z.object({
   metadata: METADATA,
-  spec: maybe(z.object({ to: maybe(TARGET), alternateBackends: optionalList(TARGET) })),
-  status: maybe(z.object({ ingress: optionalList(z.object({ routerName: text })) })),
+  spec: missingOrNull(z.object({ to: missingOrNull(TARGET), alternateBackends: optionalList(TARGET) })),
+  status: missingOrNull(z.object({ ingress: optionalList(z.object({ routerName: text })) })),
 });
 
-const words = optionalList(anyText);
+const words = optionalList(textOrEmpty);
 
 export const WEBHOOKS = z.object({
   apiVersion: text,
@@ -92,9 +94,9 @@ export const WEBHOOKS = z.object({
     z.object({
       failurePolicy: text,
       matchConditions: optionalList(z.unknown()),
-      clientConfig: maybe(z.object({ service: maybe(METADATA) })),
-      namespaceSelector: maybe(LABEL_SELECTOR),
-      objectSelector: maybe(LABEL_SELECTOR),
+      clientConfig: missingOrNull(z.object({ service: missingOrNull(METADATA) })),
+      namespaceSelector: missingOrNull(LABEL_SELECTOR),
+      objectSelector: missingOrNull(LABEL_SELECTOR),
       rules: optionalList(z.object({ apiGroups: words, operations: words, resources: words, scope: text })),
     }),
   ),

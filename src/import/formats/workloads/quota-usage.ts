@@ -4,10 +4,12 @@ import { valueAt } from "../../../scenario/paths.ts";
 import { AMOUNT, optionalList } from "../kubernetes.ts";
 import { meetsAll } from "../kubernetes-selectors.ts";
 import { podLimit, podRequest } from "./requests.ts";
-import { METADATA, maybe, type PodTemplateSpec } from "./schemas.ts";
+import { METADATA, missingOrNull, type PodTemplateSpec } from "./schemas.ts";
 
 /** The schema of quantities by resource name. */
-export const RESOURCE_AMOUNTS = maybe(z.record(z.string(), AMOUNT)).transform((amounts) => amounts ?? {});
+export const RESOURCE_AMOUNTS = missingOrNull(z.record(z.string(), AMOUNT)).transform(
+  (amounts) => amounts ?? {},
+);
 
 const SCOPE = z.object({
   scopeName: z.string(),
@@ -19,9 +21,9 @@ export const QUOTA = z.object({
   spec: z.object({
     hard: RESOURCE_AMOUNTS,
     scopes: optionalList(z.string()),
-    scopeSelector: maybe(z.object({ matchExpressions: optionalList(SCOPE) })),
+    scopeSelector: missingOrNull(z.object({ matchExpressions: optionalList(SCOPE) })),
   }),
-  status: maybe(z.object({ used: RESOURCE_AMOUNTS })),
+  status: missingOrNull(z.object({ used: RESOURCE_AMOUNTS })),
 });
 export type QuotaManifest = z.infer<typeof QUOTA>;
 

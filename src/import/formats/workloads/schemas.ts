@@ -9,20 +9,20 @@ import { LABEL_SELECTOR, NODE_TERM } from "../kubernetes-selectors.ts";
 import { TOLERATION } from "../kubernetes-taints.ts";
 
 /** Returns the schema of a field that may be missing or null, as templates often leave fields empty. */
-export function maybe<T>(schema: z.ZodType<T>): z.ZodType<T | undefined> {
+export function missingOrNull<T>(schema: z.ZodType<T>): z.ZodType<T | undefined> {
   return schema.nullish().transform((value) => value ?? undefined);
 }
 
 /** The schema of an optional string. */
-export const text = maybe(z.string());
+export const text = missingOrNull(z.string());
 /** The schema of an optional Boolean. */
-export const flag = maybe(z.boolean());
+export const flag = missingOrNull(z.boolean());
 /** The schema of an optional whole number that is not negative. */
-export const whole = maybe(z.int32().min(0));
-const seconds = maybe(z.number());
+export const optionalCount = missingOrNull(z.int32().min(0));
+const seconds = missingOrNull(z.number());
 
 const NOT_AN_AMOUNT = "expected a whole number, or a percentage such as 25%";
-const POD_AMOUNT = maybe(
+const POD_AMOUNT = missingOrNull(
   z.union([z.int32().min(0), z.string().regex(/^\d{1,9}%?$/, NOT_AN_AMOUNT)], NOT_AN_AMOUNT),
 );
 
@@ -33,49 +33,55 @@ export const IDENTITY = {
 export const METADATA = z.object(IDENTITY);
 export const LABELED_METADATA = z.object({ ...IDENTITY, labels: LENIENT_LABELS });
 
-const SIZE = maybe(
-  z.object({ cpu: maybe(AMOUNT), memory: maybe(AMOUNT) }).catchall(maybe(AMOUNT).catch(undefined)),
+const SIZE = missingOrNull(
+  z
+    .object({ cpu: missingOrNull(AMOUNT), memory: missingOrNull(AMOUNT) })
+    .catchall(missingOrNull(AMOUNT).catch(undefined)),
 );
-export const RESOURCES = maybe(z.object({ requests: SIZE, limits: SIZE }));
-const PROBE = maybe(z.object({ initialDelaySeconds: seconds }));
+export const RESOURCES = missingOrNull(z.object({ requests: SIZE, limits: SIZE }));
+const PROBE = missingOrNull(z.object({ initialDelaySeconds: seconds }));
 
 /** A string, which is empty if the field has any other value. */
-export const anyText = z.string().catch("");
+export const textOrEmpty = z.string().catch("");
 /** A port number, which is 0 if the field has any other value. */
 export const anyPort = z.coerce.number().catch(0);
 const READ_ONLY = z.boolean().catch(false);
-const REFERENCE = maybe(z.object({ name: anyText, key: anyText, optional: flag })).catch(undefined);
-const MOUNTED_MAP = maybe(
-  z.object({ name: anyText, optional: flag, items: optionalList(z.object({ key: anyText })) }),
+const REFERENCE = missingOrNull(z.object({ name: textOrEmpty, key: textOrEmpty, optional: flag })).catch(
+  undefined,
+);
+const MOUNTED_MAP = missingOrNull(
+  z.object({ name: textOrEmpty, optional: flag, items: optionalList(z.object({ key: textOrEmpty })) }),
 ).catch(undefined);
 const VARIABLE = z.object({
-  name: anyText,
-  value: anyText,
-  valueFrom: maybe(
+  name: textOrEmpty,
+  value: textOrEmpty,
+  valueFrom: missingOrNull(
     z.object({
       configMapKeyRef: REFERENCE,
       secretKeyRef: REFERENCE,
-      fieldRef: maybe(z.object({ fieldPath: anyText })),
+      fieldRef: missingOrNull(z.object({ fieldPath: textOrEmpty })),
     }),
   ),
 });
 
 const CONTAINER = z.object({
-  name: anyText,
-  image: anyText,
-  command: optionalList(anyText).catch([]),
-  args: optionalList(anyText).catch([]),
+  name: textOrEmpty,
+  image: textOrEmpty,
+  command: optionalList(textOrEmpty).catch([]),
+  args: optionalList(textOrEmpty).catch([]),
   env: optionalList(VARIABLE.catch(VARIABLE.parse({}))).catch([]),
   envFrom: optionalList(z.object({ configMapRef: REFERENCE, secretRef: REFERENCE })).catch([]),
   resources: RESOURCES,
   restartPolicy: text,
   readinessProbe: PROBE,
   startupProbe: PROBE,
-  lifecycle: maybe(z.object({ preStop: maybe(z.object({})) })).catch(undefined),
+  lifecycle: missingOrNull(z.object({ preStop: missingOrNull(z.object({})) })).catch(undefined),
   ports: optionalList(
-    z.object({ name: anyText, hostPort: whole, containerPort: anyPort, protocol: anyText }),
+    z.object({ name: textOrEmpty, hostPort: optionalCount, containerPort: anyPort, protocol: textOrEmpty }),
   ),
-  volumeMounts: optionalList(z.object({ name: anyText, mountPath: anyText, readOnly: READ_ONLY })).catch([]),
+  volumeMounts: optionalList(
+    z.object({ name: textOrEmpty, mountPath: textOrEmpty, readOnly: READ_ONLY }),
+  ).catch([]),
 });
 
 /** The kinds of volume, other than claims and host paths, whose data outlives a pod. */
@@ -96,31 +102,31 @@ export const PERSISTENT_SOURCES = [
   "azureFile",
   "gcePersistentDisk",
 ] as const;
-const VOLUME_SOURCE = maybe(z.object({ readOnly: READ_ONLY }).catch({ readOnly: false }));
+const VOLUME_SOURCE = missingOrNull(z.object({ readOnly: READ_ONLY }).catch({ readOnly: false }));
 const INLINE_VOLUMES = Object.fromEntries(PERSISTENT_SOURCES.map((key) => [key, VOLUME_SOURCE])) as Record<
   (typeof PERSISTENT_SOURCES)[number],
   typeof VOLUME_SOURCE
 >;
 
-const NODE_SELECTOR = maybe(z.object({ nodeSelectorTerms: optionalList(NODE_TERM) }));
+const NODE_SELECTOR = missingOrNull(z.object({ nodeSelectorTerms: optionalList(NODE_TERM) }));
 
 const POD_TERM = z.object({
   topologyKey: z.string(),
-  labelSelector: maybe(LABEL_SELECTOR),
+  labelSelector: missingOrNull(LABEL_SELECTOR),
   namespaces: optionalList(z.string()),
-  namespaceSelector: maybe(LABEL_SELECTOR),
+  namespaceSelector: missingOrNull(LABEL_SELECTOR),
   matchLabelKeys: optionalList(z.string()),
   mismatchLabelKeys: optionalList(z.string()),
 });
 
-export const POD_AFFINITY = maybe(
+export const POD_AFFINITY = missingOrNull(
   z.object({
     requiredDuringSchedulingIgnoredDuringExecution: optionalList(POD_TERM),
     preferredDuringSchedulingIgnoredDuringExecution: optionalList(z.object({ podAffinityTerm: POD_TERM })),
   }),
 );
 
-export const NODE_AFFINITY = maybe(
+export const NODE_AFFINITY = missingOrNull(
   z.object({
     requiredDuringSchedulingIgnoredDuringExecution: NODE_SELECTOR,
     preferredDuringSchedulingIgnoredDuringExecution: optionalList(z.unknown()),
@@ -132,16 +138,16 @@ export const POD_SPEC = z.object({
   initContainers: optionalList(CONTAINER),
   resources: RESOURCES,
   overhead: SIZE,
-  priority: maybe(z.int32()),
+  priority: missingOrNull(z.int32()),
   preemptionPolicy: text,
   tolerations: optionalList(TOLERATION),
   nodeName: text,
   priorityClassName: text,
   schedulerName: text,
   hostNetwork: flag,
-  terminationGracePeriodSeconds: maybe(z.coerce.number()).catch(undefined),
+  terminationGracePeriodSeconds: missingOrNull(z.coerce.number()).catch(undefined),
   nodeSelector: LENIENT_LABELS,
-  affinity: maybe(
+  affinity: missingOrNull(
     z.object({
       nodeAffinity: NODE_AFFINITY,
       podAffinity: POD_AFFINITY,
@@ -151,63 +157,67 @@ export const POD_SPEC = z.object({
   topologySpreadConstraints: optionalList(
     z.object({
       topologyKey: z.string(),
-      maxSkew: maybe(z.int32().min(1)),
-      minDomains: maybe(z.int32().min(1)),
+      maxSkew: missingOrNull(z.int32().min(1)),
+      minDomains: missingOrNull(z.int32().min(1)),
       matchLabelKeys: optionalList(z.string()),
-      whenUnsatisfiable: maybe(z.enum(["DoNotSchedule", "ScheduleAnyway"])),
-      labelSelector: maybe(LABEL_SELECTOR),
-      nodeTaintsPolicy: maybe(z.enum(["Honor", "Ignore"])),
+      whenUnsatisfiable: missingOrNull(z.enum(["DoNotSchedule", "ScheduleAnyway"])),
+      labelSelector: missingOrNull(LABEL_SELECTOR),
+      nodeTaintsPolicy: missingOrNull(z.enum(["Honor", "Ignore"])),
     }),
   ),
   volumes: optionalList(
     z.object({
-      name: anyText,
-      persistentVolumeClaim: maybe(z.object({ claimName: z.string(), readOnly: READ_ONLY })),
+      name: textOrEmpty,
+      persistentVolumeClaim: missingOrNull(z.object({ claimName: z.string(), readOnly: READ_ONLY })),
       hostPath: VOLUME_SOURCE,
       emptyDir: VOLUME_SOURCE,
       ...INLINE_VOLUMES,
       configMap: MOUNTED_MAP,
-      secret: maybe(z.object({ secretName: anyText })).catch(undefined),
-      projected: maybe(z.object({ sources: optionalList(z.object({ configMap: MOUNTED_MAP })) })).catch(
-        undefined,
-      ),
+      secret: missingOrNull(z.object({ secretName: textOrEmpty })).catch(undefined),
+      projected: missingOrNull(
+        z.object({ sources: optionalList(z.object({ configMap: MOUNTED_MAP })) }),
+      ).catch(undefined),
     }),
   ),
 });
 
 export const CLAIM = z.object({
   metadata: METADATA,
-  spec: maybe(
+  spec: missingOrNull(
     z.object({
       accessModes: optionalList(z.string()),
       storageClassName: text,
       volumeName: text,
-      resources: maybe(z.object({ requests: maybe(z.object({ storage: maybe(AMOUNT) })) })),
+      resources: missingOrNull(
+        z.object({ requests: missingOrNull(z.object({ storage: missingOrNull(AMOUNT) })) }),
+      ),
     }),
   ),
 });
 
 export const WORKLOAD = z.object({
-  status: maybe(z.object({ replicas: whole, observedGeneration: whole })).catch(undefined),
+  status: missingOrNull(z.object({ replicas: optionalCount, observedGeneration: optionalCount })).catch(
+    undefined,
+  ),
   metadata: METADATA,
   spec: z.object({
-    replicas: whole,
-    selector: maybe(LABEL_SELECTOR),
-    template: z.object({ metadata: maybe(z.object({ labels: LENIENT_LABELS })), spec: POD_SPEC }),
-    strategy: maybe(
+    replicas: optionalCount,
+    selector: missingOrNull(LABEL_SELECTOR),
+    template: z.object({ metadata: missingOrNull(z.object({ labels: LENIENT_LABELS })), spec: POD_SPEC }),
+    strategy: missingOrNull(
       z.object({
-        type: maybe(z.enum(["RollingUpdate", "Recreate"])),
-        rollingUpdate: maybe(z.object({ maxSurge: POD_AMOUNT, maxUnavailable: POD_AMOUNT })),
+        type: missingOrNull(z.enum(["RollingUpdate", "Recreate"])),
+        rollingUpdate: missingOrNull(z.object({ maxSurge: POD_AMOUNT, maxUnavailable: POD_AMOUNT })),
       }),
     ),
-    updateStrategy: maybe(
+    updateStrategy: missingOrNull(
       z.object({
         type: text,
-        rollingUpdate: maybe(z.object({ partition: whole, maxUnavailable: POD_AMOUNT })),
+        rollingUpdate: missingOrNull(z.object({ partition: optionalCount, maxUnavailable: POD_AMOUNT })),
       }),
     ),
-    podManagementPolicy: maybe(z.enum(["OrderedReady", "Parallel"])),
-    ordinals: maybe(z.object({ start: whole })),
+    podManagementPolicy: missingOrNull(z.enum(["OrderedReady", "Parallel"])),
+    ordinals: missingOrNull(z.object({ start: optionalCount })),
     volumeClaimTemplates: optionalList(CLAIM),
   }),
 });
@@ -216,11 +226,11 @@ export const POD = z.object({
   metadata: z.object({
     ...IDENTITY,
     labels: LENIENT_LABELS,
-    deletionTimestamp: maybe(z.unknown()),
+    deletionTimestamp: missingOrNull(z.unknown()),
     ownerReferences: optionalList(z.object({ kind: text, name: z.string(), controller: flag })),
   }),
-  spec: maybe(POD_SPEC),
-  status: maybe(
+  spec: missingOrNull(POD_SPEC),
+  status: missingOrNull(
     z.object({
       phase: text,
       conditions: optionalList(z.object({ type: text, status: z.coerce.string() })).catch([]),
@@ -231,23 +241,23 @@ export const POD = z.object({
 export const BUDGET = z.object({
   metadata: METADATA,
   spec: z.object({
-    selector: maybe(LABEL_SELECTOR),
+    selector: missingOrNull(LABEL_SELECTOR),
     minAvailable: POD_AMOUNT,
     maxUnavailable: POD_AMOUNT,
-    unhealthyPodEvictionPolicy: maybe(z.enum(["IfHealthyBudget", "AlwaysAllow"])),
+    unhealthyPodEvictionPolicy: missingOrNull(z.enum(["IfHealthyBudget", "AlwaysAllow"])),
   }),
 });
 
-const present = maybe(z.object({}));
+const present = missingOrNull(z.object({}));
 
 export const VOLUME = z.object({
   metadata: z.object({ ...IDENTITY, labels: LENIENT_LABELS }),
   spec: z.object({
     accessModes: optionalList(z.string()),
-    claimRef: maybe(z.object({ name: text, namespace: text })),
-    nodeAffinity: maybe(z.object({ required: NODE_SELECTOR })),
-    csi: maybe(z.object({ driver: text })),
-    hostPath: maybe(z.object({})),
+    claimRef: missingOrNull(z.object({ name: text, namespace: text })),
+    nodeAffinity: missingOrNull(z.object({ required: NODE_SELECTOR })),
+    csi: missingOrNull(z.object({ driver: text })),
+    hostPath: missingOrNull(z.object({})),
     local: present,
     nfs: present,
   }),
@@ -258,12 +268,12 @@ export const DEFAULT_CLASS_ANNOTATION = "storageclass.kubernetes.io/is-default-c
 export const STORAGE_CLASS = z.object({
   metadata: z.object({
     ...IDENTITY,
-    annotations: maybe(z.object({ [DEFAULT_CLASS_ANNOTATION]: maybe(z.coerce.string()) })),
+    annotations: missingOrNull(z.object({ [DEFAULT_CLASS_ANNOTATION]: missingOrNull(z.coerce.string()) })),
   }),
   provisioner: text,
-  parameters: maybe(z.object({ numberOfReplicas: maybe(z.coerce.number().int().min(1).max(20)) })).catch(
-    undefined,
-  ),
+  parameters: missingOrNull(
+    z.object({ numberOfReplicas: missingOrNull(z.coerce.number().int().min(1).max(20)) }),
+  ).catch(undefined),
   allowedTopologies: optionalList(
     z.object({ matchLabelExpressions: optionalList(z.object({ key: z.string() })) }),
   ),
@@ -271,7 +281,7 @@ export const STORAGE_CLASS = z.object({
 
 export const PRIORITY_CLASS = z.object({
   metadata: METADATA,
-  value: maybe(z.int32()),
+  value: missingOrNull(z.int32()),
   globalDefault: flag,
   preemptionPolicy: text,
 });
@@ -279,9 +289,9 @@ export const PRIORITY_CLASS = z.object({
 export const AUTOSCALER = z.object({
   metadata: METADATA,
   spec: z.object({
-    scaleTargetRef: maybe(z.object({ kind: text, name: IDENTITY.name })),
-    minReplicas: whole,
-    minReplicaCount: whole,
+    scaleTargetRef: missingOrNull(z.object({ kind: text, name: IDENTITY.name })),
+    minReplicas: optionalCount,
+    minReplicaCount: optionalCount,
   }),
 });
 

@@ -4,12 +4,12 @@ import { valueAt } from "../../../scenario/paths.ts";
 import { nameList } from "../../../text/format/name-list.ts";
 import { optionalList } from "../../formats/kubernetes.ts";
 import type { Manifests } from "../../formats/workloads/manifests.ts";
-import { METADATA, maybe, whole } from "../../formats/workloads/schemas.ts";
+import { METADATA, missingOrNull, optionalCount } from "../../formats/workloads/schemas.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
 
 const NAMES_MAX = 3;
 
-const DRIVER = z.object({ name: z.string(), allocatable: maybe(z.object({ count: whole })) });
+const DRIVER = z.object({ name: z.string(), allocatable: missingOrNull(z.object({ count: optionalCount })) });
 const CSI_NODE = z.object({ metadata: METADATA, spec: z.object({ drivers: optionalList(DRIVER) }) });
 
 /**

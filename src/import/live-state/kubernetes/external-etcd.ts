@@ -1,7 +1,7 @@
 /** Recognizes a control plane whose etcd may run on machines that the exports do not list. */
 import type { LiveSite } from "../../../analysis/whatif/site.ts";
 import type { Part } from "../../../model/services.ts";
-import { partsUnder } from "../../../model/structure/terms.ts";
+import { transitiveDependencies } from "../../../model/structure/terms.ts";
 import { valueAt } from "../../../scenario/paths.ts";
 import { itemsOf } from "../../../text/json/values.ts";
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
@@ -46,7 +46,7 @@ function withExternalEtcd(site: LiveSite, api: number): LiveSite {
     domains.push({ name: `etcd member ${index}`, level: "software", effect: "down", requirements: [] });
     return { kind: "domain", index };
   };
-  for (const { kind, index } of partsUnder(site.model, { kind: "service", index: api })) {
+  for (const { kind, index } of transitiveDependencies(site.model, { kind: "service", index: api })) {
     if (kind !== "quorum") continue;
     const { members } = quorums[index];
     quorums[index] = { ...quorums[index], members: members.map(addMember) };

@@ -7,7 +7,7 @@ import { valueAt } from "../../../scenario/paths.ts";
 import { optionalList } from "../../formats/kubernetes.ts";
 import { finderByName } from "../../formats/workloads/objects.ts";
 import { controllerOf } from "../../formats/workloads/pods.ts";
-import { METADATA, maybe, text, whole } from "../../formats/workloads/schemas.ts";
+import { METADATA, missingOrNull, optionalCount, text } from "../../formats/workloads/schemas.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
 
 const DEFAULT_BACKOFF_LIMIT = 6;
@@ -16,16 +16,16 @@ const INDEX_FAILURES = "batch.kubernetes.io/job-index-failure-count";
 const RULE = z.object({
   action: z.string(),
   onPodConditions: optionalList(z.object({ type: text })),
-  onExitCodes: maybe(z.object({ operator: text, values: optionalList(z.number()) })),
+  onExitCodes: missingOrNull(z.object({ operator: text, values: optionalList(z.number()) })),
 });
 const JOB = z.object({
   metadata: METADATA,
   spec: z.object({
-    backoffLimit: whole,
-    backoffLimitPerIndex: whole,
-    podFailurePolicy: maybe(z.object({ rules: optionalList(RULE) })),
+    backoffLimit: optionalCount,
+    backoffLimitPerIndex: optionalCount,
+    podFailurePolicy: missingOrNull(z.object({ rules: optionalList(RULE) })),
   }),
-  status: maybe(z.object({ failed: whole })),
+  status: missingOrNull(z.object({ failed: optionalCount })),
 });
 type JobManifest = z.infer<typeof JOB>;
 

@@ -3,7 +3,7 @@
  * that they are healthy.
  */
 import type { Part } from "../../../model/services.ts";
-import { partsUnder } from "../../../model/structure/terms.ts";
+import { transitiveDependencies } from "../../../model/structure/terms.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { exactLabelRequirements, meetsAll } from "../../formats/kubernetes-selectors.ts";
 import { keyOf, namespaceOf } from "../../formats/workloads/objects.ts";
@@ -11,7 +11,7 @@ import { controllerOf, hasFinished, isReady, readinessOf } from "../../formats/w
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
 import { carriesRequests } from "../../formats/workloads/software.ts";
 import type { KubernetesNode } from "../../node.ts";
-import { keepAnsweringApi } from "./answering-api.ts";
+import { assumeApiStartsUp } from "./answering-api.ts";
 import { assumeStackedEtcd } from "./external-etcd.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
@@ -43,7 +43,7 @@ export function addStaticPods(cluster: LiveCluster): void {
     same.every(({ spec }) => (roleOf.get(spec?.nodeName) ?? "worker") !== "worker"),
   );
   const vital = ofControlPlane.flatMap(([name, same]) => (ETCD.test(name) || VITAL.test(name) ? same : []));
-  keepAnsweringApi(cluster, management, new Map(grouped(vital, ({ spec }) => spec?.nodeName)));
+  assumeApiStartsUp(cluster, management, new Map(grouped(vital, ({ spec }) => spec?.nodeName)));
   for (const [name, same] of ofControlPlane) {
     const byNode = new Map(same.map((pod) => [pod.spec?.nodeName, pod]));
     if (ETCD.test(name)) addMembers(cluster, management, byNode);
@@ -126,7 +126,7 @@ function nodeOf({ draft, nodes }: LiveCluster, { kind, index }: Part): Kubernete
  */
 function addMembers(cluster: LiveCluster, api: number, pods: StaticPods): void {
   const { model } = cluster.draft;
-  for (const { kind, index } of partsUnder(model, { kind: "service", index: api })) {
+  for (const { kind, index } of transitiveDependencies(model, { kind: "service", index: api })) {
     if (kind !== "quorum") continue;
     const members = model.quorums[index].members.map((member) => {
       const node = nodeOf(cluster, member);

@@ -23,7 +23,7 @@ import { widenedForUnseenFailures } from "./unseen-failures.ts";
  */
 const DURING_PLANNED_WORK = "failure during";
 
-export const BY_BUDGET = {
+export const ERROR_BUDGET_METRICS = {
   slo_error_budget: {
     unit: "s",
     each: "OBJECTIVE",
@@ -73,7 +73,7 @@ function perSlo({ budgetEstimates }: ServiceSource, field: Exclude<keyof BudgetE
 
 /** Collects the estimates for the SLO with the text `words` from the values of the metrics. */
 export function budgetEstimatesIn(
-  each: Readonly<Record<keyof typeof BY_BUDGET, readonly FamilyValue[]>>,
+  each: Readonly<Record<keyof typeof ERROR_BUDGET_METRICS, readonly FamilyValue[]>>,
   words: string,
 ): BudgetEstimates {
   const find = (values: readonly FamilyValue[]) => values.find(({ of }) => of === words)?.value;

@@ -2,7 +2,7 @@
 
 import { ASSUMPTION_METRICS, BY_ASSUMPTION } from "./assumptions.ts";
 import { AVAILABILITY, BY_INFRASTRUCTURE } from "./availability.ts";
-import { BY_BUDGET } from "./budgets.ts";
+import { ERROR_BUDGET_METRICS } from "./budgets.ts";
 import { BUSINESS_HOURS_METRICS } from "./business-hours.ts";
 import { DATA_LOSS, LOSS_BREAKDOWNS } from "./data-loss.ts";
 import { DEGRADED } from "./degraded.ts";
@@ -36,7 +36,7 @@ export const SERVICE_METRICS = {
  */
 export const SERVICE_FAMILIES = {
   ...BY_OBJECTIVE,
-  ...BY_BUDGET,
+  ...ERROR_BUDGET_METRICS,
   ...BY_PARAMETER,
   ...BY_ASSUMPTION,
   ...SLO_MARGINS,

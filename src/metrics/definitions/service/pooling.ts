@@ -153,7 +153,7 @@ export function isApproximate(figure: Interval | undefined): boolean {
   return isQualified(figure, "approximate");
 }
 
-export function isFromUnforced(figure: Interval | undefined): boolean {
+export function isFromUnforcedYears(figure: Interval | undefined): boolean {
   return isQualified(figure, "unforced years");
 }
 

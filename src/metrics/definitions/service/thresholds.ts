@@ -12,7 +12,7 @@ import { complementInterval } from "../../../statistics/nines.ts";
 import { formatExactPercent } from "../../../text/format/format.ts";
 import { formatAnnualSlo, formatBudgetSlo, formatRecoverySlo } from "../../../text/format/objective.ts";
 import type { FamilyValue, FamilyValuesOf } from "../metric.ts";
-import { type BY_BUDGET, budgetEstimatesIn } from "./budgets.ts";
+import { budgetEstimatesIn, type ERROR_BUDGET_METRICS } from "./budgets.ts";
 import { degradedShare } from "./degraded.ts";
 import { type SloVerdict, scriptVerdictOf, verdictOf } from "./objective.ts";
 import { recoveryBreachChance } from "./pooling.ts";
@@ -130,7 +130,7 @@ function budgetSlo(budget: BudgetObjective): Slo {
 export function slosWithVerdicts(
   service: ServiceObjectives,
   availability: Interval,
-  each: FamilyValuesOf<typeof BY_OBJECTIVE & typeof BY_BUDGET>,
+  each: FamilyValuesOf<typeof BY_OBJECTIVE & typeof ERROR_BUDGET_METRICS>,
 ): Threshold[] {
   return slosOf(service).map((slo) => {
     const { words, measure, budget } = slo;

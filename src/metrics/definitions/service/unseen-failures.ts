@@ -3,7 +3,7 @@
  * those failures could affect.
  */
 
-import { FAILURES_PER_RUN } from "../../../engine/rare-events/tuning.ts";
+import { HARMFUL_FAILURES_PER_RUN_MIN } from "../../../engine/rare-events/tuning.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { isQualified, withIntervalQualifier } from "../../../statistics/qualifiers.ts";
 import { sum } from "../../../statistics/sum.ts";
@@ -67,18 +67,18 @@ export function unseenShareOf(failures: readonly UnseenFailure[]): number {
 }
 
 /**
- * Returns the number of replications in which the unseen failure is expected to cause `FAILURES_PER_RUN`
+ * Returns the number of replications in which the unseen failure is expected to cause `HARMFUL_FAILURES_PER_RUN_MIN`
  * outages.
  */
 export function replicationsToSee({ outages }: UnseenFailure): number {
-  return Math.ceil(FAILURES_PER_RUN / outages);
+  return Math.ceil(HARMFUL_FAILURES_PER_RUN_MIN / outages);
 }
 
 /**
  * Returns whether `added` is significant relative to both `estimate` and `margin`, the distance from the
  * estimate to the bound that `added` would move.
  */
-export function isMaterial(added: number, estimate: number, margin: number): boolean {
+export function isSignificantAddition(added: number, estimate: number, margin: number): boolean {
   return added > NEGLIGIBLE.ofMargin * margin && added > NEGLIGIBLE.ofEstimate * Math.abs(estimate);
 }
 
@@ -93,12 +93,12 @@ export function widenedForUnseenFailures(
 ): Interval {
   const { estimate, upper } = interval;
   const added = scale * unseenShareOf(unseenFailures(accumulator));
-  if (!isMaterial(added, estimate, upper - estimate)) return interval;
-  return markedAsUnseen({ ...interval, upper: Math.min(1, upper + added) });
+  if (!isSignificantAddition(added, estimate, upper - estimate)) return interval;
+  return markWidenedForUnseenFailures({ ...interval, upper: Math.min(1, upper + added) });
 }
 
 /** Records that `interval` has been widened for unseen failures. */
-export function markedAsUnseen(interval: Interval): Interval {
+export function markWidenedForUnseenFailures(interval: Interval): Interval {
   return withIntervalQualifier(interval, "unseen failures", "widened for unseen failures");
 }
 

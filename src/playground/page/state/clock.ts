@@ -3,7 +3,7 @@
  */
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
 import type { IncidentNarrative, TimeSegment } from "../../../report/narrative/incident-narrative.ts";
-import { countUpTo, LEAD, TimeScale } from "../../../report/timeline/time-scale.ts";
+import { countUpTo, SLOWDOWN_LEAD_SECONDS, TimeScale } from "../../../report/timeline/time-scale.ts";
 import { DAY } from "../../../text/units.ts";
 
 /**
@@ -51,14 +51,18 @@ export class Clock {
 
   /**
    * The start time of the current incident, in seconds. The incident chosen for playback (`#watched`) is
-   * current while the playback time is within it, give or take `LEAD` seconds. Otherwise the current incident
-   * is the one with the most recent event. Events up to `LEAD` seconds ahead count as having happened.
+   * current while the playback time is within it, give or take `SLOWDOWN_LEAD_SECONDS` seconds. Otherwise the current incident
+   * is the one with the most recent event. Events up to `SLOWDOWN_LEAD_SECONDS` seconds ahead count as having happened.
    */
   readonly #currentStart = computed(() => {
     const [time, watched] = [this.time.value, this.#watched.value];
-    if (time >= watched - LEAD && time <= this.#endOf(watched) + LEAD) return watched;
+    if (time >= watched - SLOWDOWN_LEAD_SECONDS && time <= this.#endOf(watched) + SLOWDOWN_LEAD_SECONDS)
+      return watched;
     const last = this.#narratives().flatMap((narrative) => {
-      const event = narrative.events[countUpTo(narrative.events, time + LEAD, (event) => event.time) - 1];
+      const event =
+        narrative.events[
+          countUpTo(narrative.events, time + SLOWDOWN_LEAD_SECONDS, (event) => event.time) - 1
+        ];
       return event === undefined ? [] : { time: event.time, start: narrative.segmentOf(event)?.start };
     });
     return last.sort((a, b) => b.time - a.time)[0]?.start;
@@ -103,7 +107,7 @@ export class Clock {
   /**
    * Plays the incident that begins at `start` until its end, starting at `from`. Both times are in seconds.
    */
-  watch(start: number, from = start - LEAD): void {
+  watch(start: number, from = start - SLOWDOWN_LEAD_SECONDS): void {
     this.#watched.value = start;
     this.#play(from, true);
   }

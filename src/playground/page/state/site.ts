@@ -12,11 +12,11 @@ import { countUpTo } from "../../../report/timeline/time-scale.ts";
 import {
   type BlastRadii,
   blastRadiiOf,
-  faultsFor,
+  failActionsFor,
   LOOK_AHEAD,
 } from "../../../report/topology/blast-radius.ts";
 import type { Box } from "../../../report/topology/boxes.ts";
-import { planOf, type SitePlan, visibleParts } from "../../../report/topology/plan.ts";
+import { layOutSite, type SitePlan, visibleParts } from "../../../report/topology/plan.ts";
 import type { PlaygroundSimulator } from "../../simulator.ts";
 import type { Clock } from "./clock.ts";
 import type { LongRun } from "./long-run.ts";
@@ -75,7 +75,7 @@ export class Site {
   constructor(thread: Remote<PlaygroundSimulator>, begun: Site["begun"], clock: Clock, longRun: LongRun) {
     this.thread = thread;
     this.begun = begun;
-    this.plan = planOf(begun.model);
+    this.plan = layOutSite(begun.model);
     this.longRun = longRun;
     this.#clock = clock;
     this.#stateLog = new StateLog(begun.moment);
@@ -171,7 +171,7 @@ export class Site {
     const parts = open.slice(0, FORECASTS_PER_REQUEST[this.plan.scale]);
     return new Map([
       ...known,
-      ...blastRadiiOf(parts, await this.thread.lookAhead(time, faultsFor(this.plan, parts), LOOK_AHEAD)),
+      ...blastRadiiOf(parts, await this.thread.lookAhead(time, failActionsFor(this.plan, parts), LOOK_AHEAD)),
     ]);
   }
 }

@@ -8,7 +8,7 @@ import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { Moment } from "../../../model/moment.ts";
 import type { Box } from "../../../report/topology/boxes.ts";
 import { Picture } from "../../../report/topology/picture.tsx";
-import { partsBehind } from "../../margin.ts";
+import { partAndItsDependencies } from "../../margin.ts";
 import { moveFocus } from "../keys.ts";
 import { clock } from "../state/session.ts";
 import type { Site } from "../state/site.ts";
@@ -28,7 +28,7 @@ export function LiveTopology({
   const chosen = useSignal<number | undefined>(undefined);
   const needed = useMemo(
     () =>
-      pointed === undefined ? undefined : new Set(partsBehind(plan, { kind: "service", index: pointed })),
+      pointed === undefined ? undefined : new Set(partAndItsDependencies(plan, { kind: "service", index: pointed })),
     [plan, pointed],
   );
   const toggle = (box: Box) => {

@@ -14,7 +14,7 @@ import {
   costSentence,
   dataLossSentence,
   hazardSentence,
-  inSentence,
+  lowercaseFirst,
   savingSentence,
   savingText,
   statusText,
@@ -158,7 +158,7 @@ function rejectedSentences({ plan, alternatives, rejected }: Advice, isBrief: bo
       .slice(0, 1)
       .map(
         ({ title, saving_s_per_year: saving }) =>
-          `Inconclusive: ${inSentence(title)}, ${savingText(saving)}${unclear.length > 1 ? `, and ${unclear.length - 1} more` : ""}.`,
+          `Inconclusive: ${lowercaseFirst(title)}, ${savingText(saving)}${unclear.length > 1 ? `, and ${unclear.length - 1} more` : ""}.`,
       ),
     ...(useless.length === 0 || isBrief
       ? []
@@ -167,11 +167,11 @@ function rejectedSentences({ plan, alternatives, rejected }: Advice, isBrief: bo
         ]),
     ...stopping
       .slice(0, SHOWN.stopping)
-      .map(({ title, stops_work }) => `Do not ${inSentence(title)}: ${stops_work}.`),
+      .map(({ title, stops_work }) => `Do not ${lowercaseFirst(title)}: ${stops_work}.`),
     ...(worst === undefined
       ? []
       : [
-          `Do not ${inSentence(worst.title)}: it adds ${formatRoughValue(-worst.saving_s_per_year.estimate, TIME)} a year.${harmful.length > 1 ? ` The report lists ${pluralize(harmful.length - 1, "more harmful change")}.` : ""}`,
+          `Do not ${lowercaseFirst(worst.title)}: it adds ${formatRoughValue(-worst.saving_s_per_year.estimate, TIME)} a year.${harmful.length > 1 ? ` The report lists ${pluralize(harmful.length - 1, "more harmful change")}.` : ""}`,
         ]),
   ];
 }

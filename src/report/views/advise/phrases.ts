@@ -9,9 +9,9 @@ import {
   formatRoughValue,
   joinEstimateAndInterval,
   money,
-  PLAIN,
   type Scale,
   TIME,
+  UNITLESS,
 } from "../../../text/format/rough.ts";
 
 export function formatAmount({ estimate, lower, upper }: AdvisedAmount, scale: Scale = TIME): Formatted {
@@ -96,8 +96,9 @@ export function hazardSentence({ hazard }: AdvisedChange): string | undefined {
   const { event, break_even_per_year: rate } = hazard;
   if (rate === null) return `It adds no downtime if ${event}.`;
   if (rate === 0) return `It adds downtime if ${event}.`;
-  const rare = rate > 0.75 ? "one event a year" : `one event in ${formatRoughValue(1 / rate, PLAIN)} years`;
-  const events = rate >= 1.5 ? `${formatRoughValue(rate, PLAIN)} events a year` : rare;
+  const rare =
+    rate > 0.75 ? "one event a year" : `one event in ${formatRoughValue(1 / rate, UNITLESS)} years`;
+  const events = rate >= 1.5 ? `${formatRoughValue(rate, UNITLESS)} events a year` : rare;
   return `The saving would be canceled by ${events} in which ${event}. The scenario has none.`;
 }
 
@@ -129,6 +130,6 @@ export function remainingCauseSentences({ to_meet_slos: sets }: Advice): string[
 }
 
 /** Lowercases the first letter of a title, for use inside a sentence. */
-export function inSentence(title: string): string {
+export function lowercaseFirst(title: string): string {
   return title[0].toLowerCase() + title.slice(1);
 }

@@ -6,7 +6,7 @@ import { grouped } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { nameList } from "../../../text/format/name-list.ts";
 import { type Blocks, section, text } from "../../document/document.ts";
-import { allChanges, inSentence, savingText, statusText } from "./phrases.ts";
+import { allChanges, lowercaseFirst, savingText, statusText } from "./phrases.ts";
 
 export function remainingRisksSection(advice: Advice): Blocks {
   const title = advice.advised_downtime_s_per_year === null ? "Largest causes" : "What remains";
@@ -46,7 +46,7 @@ function gapSentences(advice: Advice, gaps: readonly RemainingRisk[], isBrief = 
     if (advice.advised_downtime_s_per_year === null) return facts;
     const change = allChanges(advice).find(({ id }) => id === alike[0].change);
     if (change !== undefined)
-      return `${facts} You could ${inSentence(change.title)}, but ${objectionTo(change)}.`;
+      return `${facts} You could ${lowercaseFirst(change.title)}, but ${objectionTo(change)}.`;
     if (isBrief && points.length > 0) return `${facts} The catalog has no remedy.`;
     return `${points.length > 0 ? `${facts} ${nothing} this` : `${nothing} ${joined(causes)}`}. ${alike[0].consider}`;
   });

@@ -14,7 +14,7 @@ import {
   dataLossSentence,
   downtimeText,
   hazardSentence,
-  inSentence,
+  lowercaseFirst,
   moneyScaleOf,
   remainingCauseSentences,
   savingSentence,
@@ -136,7 +136,7 @@ function setSentence(
   const others = allChanges(advice).filter(({ id, status }) => changes.includes(id) && status !== "planned");
   const parts = [
     ...(steps.length > 0 ? [`${steps.length > 1 ? "steps" : "step"} ${joined(steps.map(String))}`] : []),
-    ...others.map(({ title }) => inSentence(title)),
+    ...others.map(({ title }) => lowercaseFirst(title)),
   ];
   const price = cost ? `, for ${formatRoughValue(cost, moneyScaleOf(advice))} a year` : "";
   const set = parts.join("; ");

@@ -11,7 +11,7 @@ import type { ShellCommand } from "../../read/run-data.ts";
 import { marginsSection } from "../run/plausible-range.ts";
 import { commandBlocks, REPRODUCE_HEADING } from "../run/reproduce.ts";
 import { replicationsText } from "../run/sentences.ts";
-import { downtimeCell, withCi } from "../services.ts";
+import { downtimeCell, withConfidenceLevel } from "../services.ts";
 import { CHART_VERDICTS } from "../verdict.ts";
 import { engineBanner, warningsSection } from "../warnings.ts";
 import { effectTables, largestEffectBlock } from "./effects.ts";
@@ -103,7 +103,7 @@ function downtimeFigure(rows: readonly BatchRow[]): Figure | false {
         `${group === undefined ? "" : `${group}, `}${label}: ${joinEstimateAndInterval({ estimate: value, interval: detail })}.`,
     )
     .join(" ");
-  const axis = `${withCi("downtime per year", rated[0].result.run)}; left is better`;
+  const axis = `${withConfidenceLevel("downtime per year", rated[0].result.run)}; left is better`;
   const chart = { id: "downtime-chart", title, description, rows: marks, axis, reference: "SLO" };
   return figure(title, () => drawIntervals({ ...chart, scale: "downtime" }));
 }

@@ -19,7 +19,7 @@ import {
 } from "../../document/document.ts";
 import { costTable } from "../compare/costs.ts";
 import { largestShare, sideBySideSection } from "../compare/side-by-side.ts";
-import { areAllScripted, fittingServices, SCREEN_ROWS } from "../compare/summary.ts";
+import { areAllScripted, SCREEN_ROWS, servicesThatFitTable } from "../compare/summary.ts";
 import { omittedCausesLine } from "../omissions.ts";
 import { budgetRows, budgetTable } from "../run/budgets.ts";
 import {
@@ -31,7 +31,7 @@ import {
   omittedServicesLine,
   scriptDegradedCell,
   scriptDowntimeCell,
-  withCi,
+  withConfidenceLevel,
 } from "../services.ts";
 import { qualifiedVerdictCell, shortTarget, sloHeadline, VERDICTS, verdictCell } from "../verdict.ts";
 import { SIDE_BY_SIDE_MAX } from "../warnings.ts";
@@ -76,7 +76,7 @@ function fitInColumns(runs: readonly Result[], unfinished: number): boolean {
  */
 export function fitsSideBySide(runs: readonly Result[], unfinished: number): boolean {
   if (!fitInColumns(runs, unfinished)) return false;
-  const names = fittingServices(runs, SCREEN_ROWS);
+  const names = servicesThatFitTable(runs, SCREEN_ROWS);
   return runs.every((result) => {
     const services = leadingServices(result);
     const hidden = services.filter(({ name }) => !names.includes(name));
@@ -159,7 +159,7 @@ export function verdictsTable(
     ["scenario", scenarioCell],
     ["service", ({ result, service }) => nameCell(result, service)],
     ["SLO", sloCell],
-    [numeric(withCi("downtime per year", rows[0].result.run)), batchDowntimeCell],
+    [numeric(withConfidenceLevel("downtime per year", rows[0].result.run)), batchDowntimeCell],
     [numeric("degraded per year"), batchDegradedCell],
     [
       numeric("chance of data loss per year"),

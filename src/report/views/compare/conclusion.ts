@@ -13,7 +13,7 @@ import {
 import { chanceText } from "./change.ts";
 import { lossClause, servicesLosingMoreData } from "./data-loss.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
-import { pairsIn, VariantPairs } from "./variant-pairs.ts";
+import { differencesInMetric, VariantPairs } from "./variant-pairs.ts";
 
 /** The ranking of the variants by one measure of a service, such as its downtime. */
 export interface VariantRanking {
@@ -68,7 +68,11 @@ export function conclusionsOf(differences: readonly Difference[], never: Readonl
       sentences: [
         ...ranking.sentences,
         ...degradedCaveats(ranking, total.variants, service, differences),
-        ...lossCaveats(ranking, total.variants, pairsIn(differences, service, "data_lost_per_year")),
+        ...lossCaveats(
+          ranking,
+          total.variants,
+          differencesInMetric(differences, service, "data_lost_per_year"),
+        ),
       ],
     });
     return {

@@ -14,7 +14,7 @@ import {
 import { formatSpan } from "../../../text/format/span.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
 import { numeric, type TableBlock, table } from "../../document/document.ts";
-import { withCi } from "../services.ts";
+import { withConfidenceLevel } from "../services.ts";
 import { chanceText, changeCell, mapEstimate } from "./change.ts";
 import { lossClause, servicesLosingMoreData } from "./data-loss.ts";
 import { type DegradedExcess, servicesDegradedLonger } from "./degraded.ts";
@@ -34,7 +34,7 @@ export function costTable(
       (result) => formatRoughValue(priceOf(result), scale, 3),
     ],
     [
-      numeric(withCi("cost including downtime", runs[0].run)),
+      numeric(withConfidenceLevel("cost including downtime", runs[0].run)),
       (result) => {
         const downtime = result.cost.cost_downtime_period;
         return (

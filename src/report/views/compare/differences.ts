@@ -27,10 +27,10 @@ import {
   section,
   text,
 } from "../../document/document.ts";
-import { withCi } from "../services.ts";
+import { withConfidenceLevel } from "../services.ts";
 import { DIFFERENCE_VERDICTS } from "./change.ts";
 import { conclusionsOfRuns } from "./conclusion.ts";
-import { type Compared, leadingMetric, pairsIn } from "./variant-pairs.ts";
+import { type ComparedRuns, differencesInMetric, leadingMetric } from "./variant-pairs.ts";
 
 const CHART_VERDICTS = { better: "good", worse: "bad", undecided: "undecided", alike: undefined } as const;
 
@@ -46,7 +46,7 @@ export function differencesFigure(
   const leading = leadingMetric(differences, services[0]);
   const changes = services.flatMap((name) => {
     const metric = leadingMetric(differences, name);
-    const pairs = metric === leading ? pairsIn(differences, name, metric) : [];
+    const pairs = metric === leading ? differencesInMetric(differences, name, metric) : [];
     return pairs.filter(({ than }) => than === pairs[0].than);
   });
   if (changes.length === 0) return false;
@@ -71,7 +71,7 @@ export function differencesFigure(
       (change) => `${change.service}, ${pairName(change)}: ${joinEstimateAndInterval(changeText(change))}.`,
     )
     .join(" ");
-  const axis = `${withCi("change", changes[0])}; left is better`;
+  const axis = `${withConfidenceLevel("change", changes[0])}; left is better`;
   const chart = { id: "differences-chart", title, description, rows, axis, reference: "no change" };
   return figure(title, () => drawIntervals({ ...chart, scale: "duration" }));
 }
@@ -90,7 +90,7 @@ function pairName({ variant, than }: Difference): string {
 /** With more variants than this, the table compares each only with the baseline. */
 const ALL_PAIRS_MAX = 5;
 
-export function differencesSection({ runs, differences }: Compared): Section | undefined {
+export function differencesSection({ runs, differences }: ComparedRuns): Section | undefined {
   if (differences.length === 0) return undefined;
   const [{ than: baseline, confidence }] = differences;
   const hasAllPairs = runs.length <= ALL_PAIRS_MAX;
@@ -103,7 +103,7 @@ export function differencesSection({ runs, differences }: Compared): Section | u
       ...COMPARED_PLATFORM_METRICS,
     }).map(([metric, { label }]) => ({
       title: `${service}: ${label}`,
-      rows: pairsIn(differences, service, metric as Difference["metric"]).filter(
+      rows: differencesInMetric(differences, service, metric as Difference["metric"]).filter(
         ({ than }) => hasAllPairs || than === baseline,
       ),
     })),
@@ -119,7 +119,7 @@ export function differencesSection({ runs, differences }: Compared): Section | u
     ),
     groupedTable("Differences between variants", groups, [
       ["pair", pairName],
-      [numeric(withCi("difference", { confidence })), changeText],
+      [numeric(withConfidenceLevel("difference", { confidence })), changeText],
       ["verdict", ({ verdict }) => DIFFERENCE_VERDICTS[verdict]],
       [
         numeric("variance reduction"),

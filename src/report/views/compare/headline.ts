@@ -7,13 +7,13 @@ import { servicesLosingMoreData } from "./data-loss.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
 import { recommendationsOf } from "./recommendation.ts";
 import { serviceNames } from "./summary.ts";
-import type { Compared } from "./variant-pairs.ts";
+import type { ComparedRuns } from "./variant-pairs.ts";
 
 /** The most names that are listed. A longer list is replaced by its count. */
 const NAMES_MAX = 3;
 
 /** Says which rebalancing setting is recommended, or which variant has the lowest downtime. */
-export function headline(compared: Compared): string {
+export function headline(compared: ComparedRuns): string {
   const { runs, differences } = compared;
   const conclusions = deciding(compared, conclusionsOfRuns(runs, differences));
   if (conclusions.length === 0) return "Nothing was compared, because fewer than two variants finished";
@@ -43,7 +43,7 @@ export function headline(compared: Compared): string {
  * Returns the conclusions that decide the headline: those on services with an SLO or, if there are none,
  * those on all services except the platform's management planes.
  */
-function deciding({ runs }: Compared, all: readonly Conclusion[]): readonly Conclusion[] {
+function deciding({ runs }: ComparedRuns, all: readonly Conclusion[]): readonly Conclusion[] {
   const withSlo = new Set(
     runs.flatMap(({ services }) =>
       services.flatMap(({ name, thresholds }) => (thresholds.length > 0 ? name : [])),
@@ -66,7 +66,7 @@ interface HeadlineClaim {
  * Returns the text of a claim, with a caveat if any of its leading variants is degraded longer than another
  * variant, misses an SLO or loses more data.
  */
-function withCaveat({ text, leaders }: HeadlineClaim, { runs, differences }: Compared): string {
+function withCaveat({ text, leaders }: HeadlineClaim, { runs, differences }: ComparedRuns): string {
   const degraded = leaders.filter((leader) =>
     runs.some(({ run }) => servicesDegradedLonger(differences, leader, run.scenario.name).length > 0),
   );
@@ -92,7 +92,7 @@ function withCaveat({ text, leaders }: HeadlineClaim, { runs, differences }: Com
 
 /** States which variants have the lowest `measure`. Returns undefined if no difference is significant. */
 function claimOf(
-  { runs, differences }: Compared,
+  { runs, differences }: ComparedRuns,
   conclusions: readonly Conclusion[],
   rankingOf: (conclusion: Conclusion) => VariantRanking | undefined,
   measure: string,

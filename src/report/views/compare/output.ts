@@ -12,7 +12,7 @@ import {
   metricsSection,
   unfinishedLine,
 } from "../batch/summary.ts";
-import { withAskedDigits } from "../floor.ts";
+import { withRequestedDigits } from "../floor.ts";
 import { importGapsSection } from "../import-gaps.ts";
 import { type OutputOptions, type PrintableRun, shownWarnings } from "../run/output.ts";
 import { marginsSection } from "../run/plausible-range.ts";
@@ -21,7 +21,7 @@ import { diagnosticsOf } from "../warnings.ts";
 import { differencesSection } from "./differences.ts";
 import { sideBySideSection } from "./side-by-side.ts";
 import { areAllScripted, comparisonSummary, SCREEN_ROWS } from "./summary.ts";
-import type { Compared } from "./variant-pairs.ts";
+import type { ComparedRuns } from "./variant-pairs.ts";
 
 export interface FinishedRuns {
   /**
@@ -31,7 +31,7 @@ export interface FinishedRuns {
   readonly title: string;
   readonly finished: readonly PrintableRun[];
   /** The paired differences; empty unless the runs were compared. */
-  readonly differences: Compared["differences"];
+  readonly differences: ComparedRuns["differences"];
   /** The names of the scenarios that an interruption kept from starting. */
   readonly notRun: readonly string[];
   /** The results folder of the comparison or batch. */
@@ -44,7 +44,7 @@ export interface FinishedRuns {
 const GRID_SERVICES = 2;
 
 /** Builds the output for several runs. `hints` are closing lines that Markdown output omits. */
-export function severalOutput(
+export function severalRunsOutput(
   several: FinishedRuns,
   hints: readonly string[],
   options: OutputOptions,
@@ -52,7 +52,7 @@ export function severalOutput(
   const { title, blocks } = flooredOutput(several, hints, options);
   return {
     title,
-    blocks: withAskedDigits(
+    blocks: withRequestedDigits(
       blocks,
       several.finished.map(({ result }) => result),
       options.full,

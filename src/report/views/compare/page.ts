@@ -4,7 +4,7 @@ import type { Difference } from "../../../analysis/compare/comparison.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { type Blocks, type Document, type Section, section } from "../../document/document.ts";
 import type { ReportedRun, RunData, ShellCommand } from "../../read/run-data.ts";
-import { withAskedDigits } from "../floor.ts";
+import { withRequestedDigits } from "../floor.ts";
 import { runSections } from "../run/page.ts";
 import { marginsSection } from "../run/plausible-range.ts";
 import { commandBlocks, REPRODUCE_HEADING } from "../run/reproduce.ts";
@@ -15,7 +15,7 @@ import { differencesFigure, differencesSection } from "./differences.ts";
 import { headline } from "./headline.ts";
 import { comparedRecoverySection, hasRecoveryIn } from "./recovery.ts";
 import { sideBySideSection } from "./side-by-side.ts";
-import { areAllScripted, comparisonSummary, fittingServices, serviceNames } from "./summary.ts";
+import { areAllScripted, comparisonSummary, serviceNames, servicesThatFitTable } from "./summary.ts";
 
 /** The maximum number of variant names in the title. With more variants, the title gives only their count. */
 const NAMES_MAX = 3;
@@ -41,7 +41,7 @@ export function comparisonDocument(
         label: "Overview",
         title: differences ? headline(compared) : "Downtime of each scenario",
       },
-      hasRates && differencesFigure(compared.differences, fittingServices(runs, ROWS_MAX)),
+      hasRates && differencesFigure(compared.differences, servicesThatFitTable(runs, ROWS_MAX)),
       comparisonSummary(compared, {
         rows: ROWS_MAX,
         elsewhere: "listed under Side by side",
@@ -65,7 +65,7 @@ export function comparisonDocument(
   ];
   return {
     title: `Comparison of ${names.length > NAMES_MAX ? `${names.length} designs` : joined(names)}`,
-    blocks: withAskedDigits(blocks, runs),
+    blocks: withRequestedDigits(blocks, runs),
   };
 }
 

@@ -7,25 +7,25 @@ import {
   formatRoughInterval,
   joinEstimateAndInterval,
   PERCENT,
-  PLAIN,
   type Scale,
   TIME,
+  UNITLESS,
 } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import { type Blocks, type Cell, numeric, table, text } from "../../document/document.ts";
-import { withCi } from "../services.ts";
+import { withConfidenceLevel } from "../services.ts";
 import { mapEstimate } from "./change.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
 import { instanceMovesPerYear, type RebalancingRecommendation, recommendationsOf } from "./recommendation.ts";
-import { type Compared, pairsIn } from "./variant-pairs.ts";
+import { type ComparedRuns, differencesInMetric } from "./variant-pairs.ts";
 
 /**
  * Shows each variant's CPU contention next to its migrations, if the variants differ in rebalancing. If
  * `isScript` is set, the table shows totals instead of rates per year.
  */
-export function rebalancingBlocks(compared: Compared, isScript: boolean): Blocks {
+export function rebalancingBlocks(compared: ComparedRuns, isScript: boolean): Blocks {
   const { runs, differences } = compared;
-  if (pairsIn(differences, ALL_SERVICES, "migrations_per_year").length === 0) return undefined;
+  if (differencesInMetric(differences, ALL_SERVICES, "migrations_per_year").length === 0) return undefined;
   const perYear = isScript ? "" : " per year";
   const hasStun = runs.some(({ platform }) => platform.stun_per_year !== undefined);
   const total = (rate: Estimate | undefined, { run }: Result, scale: Scale) =>
@@ -37,17 +37,17 @@ export function rebalancingBlocks(compared: Compared, isScript: boolean): Blocks
     table("Contention and migrations in each variant", runs, [
       ["variant", ({ run }) => run.scenario.name],
       [
-        numeric(withCi("unmet CPU demand", runs[0].run)),
+        numeric(withConfidenceLevel("unmet CPU demand", runs[0].run)),
         ({ platform }) => amountCell(platform.unmet_cpu_share, PERCENT),
       ],
       [
         numeric(`live migrations${perYear}`),
-        (result) => total(result.platform.migrations_per_year, result, PLAIN),
+        (result) => total(result.platform.migrations_per_year, result, UNITLESS),
       ],
       [
         numeric(`evictions${perYear}`),
         (result) =>
-          hasEvictions(runs) && total(result.platform.rebalancing_evictions_per_year, result, PLAIN),
+          hasEvictions(runs) && total(result.platform.rebalancing_evictions_per_year, result, UNITLESS),
       ],
       [
         numeric(`stun time${perYear}`),
@@ -75,7 +75,7 @@ function amountCell(amount: Estimate | undefined, scale: Scale): Cell | undefine
  */
 export function recommendationText(
   advice: RebalancingRecommendation,
-  { runs, differences }: Compared,
+  { runs, differences }: ComparedRuns,
 ): string {
   const { variant, among, adequate } = advice;
   const inadequate = among.filter((name) => !adequate.includes(name));

@@ -4,7 +4,7 @@
  */
 import { ALL_SERVICES } from "../../../analysis/compare/comparison.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
-import { type Compared, VariantPairs } from "./variant-pairs.ts";
+import { type ComparedRuns, VariantPairs } from "./variant-pairs.ts";
 
 export interface RebalancingRecommendation {
   readonly variant: string;
@@ -44,7 +44,7 @@ interface HarmMeasure {
 }
 
 /** Returns a recommendation for each group of variants that differ only in rebalancing. */
-export function recommendationsOf({ runs, differences }: Compared): RebalancingRecommendation[] {
+export function recommendationsOf({ runs, differences }: ComparedRuns): RebalancingRecommendation[] {
   const unmet = new VariantPairs(differences, ALL_SERVICES, "unmet_cpu_share");
   const measures = harmMeasures({ runs, differences }, unmet);
   return runs.flatMap((first) => {
@@ -54,7 +54,7 @@ export function recommendationsOf({ runs, differences }: Compared): RebalancingR
 }
 
 /** Returns the measures in order of importance: SLO verdicts, time down or degraded, and unmet CPU demand. */
-function harmMeasures({ runs, differences }: Compared, unmet: VariantPairs): HarmMeasure[] {
+function harmMeasures({ runs, differences }: ComparedRuns, unmet: VariantPairs): HarmMeasure[] {
   const compared = differences.filter(({ metric }) => metric === "downtime_per_year");
   const withSlo = new Set(runs.flatMap(({ run }) => run.objectives.map(({ service }) => service)));
   const services = [...new Set(compared.map(({ service }) => service))].sort(

@@ -15,10 +15,10 @@ import {
 } from "../../document/document.ts";
 import type { RunData } from "../../read/run-data.ts";
 import { RECOVERY_HEADING, recoveryFigures, scriptRecoveryColumns, shortDuration } from "../run/recovery.ts";
-import { withCi } from "../services.ts";
+import { withConfidenceLevel } from "../services.ts";
 import { VERDICTS } from "../verdict.ts";
 import { DIFFERENCE_VERDICTS } from "./change.ts";
-import { type Compared, pairsIn } from "./variant-pairs.ts";
+import { type ComparedRuns, differencesInMetric } from "./variant-pairs.ts";
 
 /** One service in one variant. */
 export interface VariantRow {
@@ -40,14 +40,14 @@ export function hasRecoveryIn(runs: readonly Result[], name: string): boolean {
   );
 }
 
-export function recoveryColumns(compared: Compared, isScript: boolean): ColumnOf<VariantRow>[] {
+export function recoveryColumns(compared: ComparedRuns, isScript: boolean): ColumnOf<VariantRow>[] {
   if (isScript) return scriptRecoveryColumns(({ service }: VariantRow) => service);
   const [time, loss] = ["recovery time", "data loss"];
   return [
     [numeric("median", time), ({ service }) => shortDuration(service.metrics.outage_duration_median)],
     [numeric("p95", time), ({ service }) => shortDuration(service.metrics.outage_duration_p95)],
     [
-      numeric(withCi("chance in a year", compared.runs[0].run), loss),
+      numeric(withConfidenceLevel("chance in a year", compared.runs[0].run), loss),
       ({ service: { name, metrics } }) =>
         metrics.chance_of_data_loss
           ? formatRareChance(metrics.chance_of_data_loss)
@@ -78,9 +78,12 @@ const SHORT_VERDICTS = {
 } as const;
 
 /** Says how the chance of losing data differs from the baseline's, if both simulate data loss. */
-function chanceVerdict({ runs, differences }: Compared, { variant, service }: VariantRow): Cell | undefined {
+function chanceVerdict(
+  { runs, differences }: ComparedRuns,
+  { variant, service }: VariantRow,
+): Cell | undefined {
   const baseline = runs[0].run.scenario.name;
-  const pairs = pairsIn(differences, service.name, "chance_of_data_loss").filter(
+  const pairs = differencesInMetric(differences, service.name, "chance_of_data_loss").filter(
     ({ than }) => than === baseline,
   );
   if (variant === baseline && pairs.length > 0) return { estimate: "baseline", interval: "", tone: "quiet" };
@@ -105,7 +108,7 @@ export function recoverySlosIn(runs: readonly Result[], name: string): VariantSl
  * based.
  */
 export function recoverySloTable(
-  { runs, differences }: Compared,
+  { runs, differences }: ComparedRuns,
   names: readonly string[],
 ): TableBlock | undefined {
   const groups = names.flatMap((name) => {

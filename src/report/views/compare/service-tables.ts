@@ -15,12 +15,12 @@ import {
   quiet,
 } from "../../document/document.ts";
 import { flooredTime, hasSloBelowDowntimeFloor } from "../floor.ts";
-import { briefDowntimeCell, downtimeCell, scriptDowntimeCell, withCi } from "../services.ts";
+import { briefDowntimeCell, downtimeCell, scriptDowntimeCell, withConfidenceLevel } from "../services.ts";
 import { qualifiedVerdictCell } from "../verdict.ts";
 import { chanceOfBetter, changeCell, differenceFromBaseline, mapEstimate } from "./change.ts";
 import { degradedCell, isDegraded } from "./degraded.ts";
 import { hasRecoveryIn, recoveryColumns, type VariantRow } from "./recovery.ts";
-import { type Compared, leadingMetric, pairsIn } from "./variant-pairs.ts";
+import { type ComparedRuns, differencesInMetric, leadingMetric } from "./variant-pairs.ts";
 
 const CHANGE = "change vs\u00a0baseline";
 const INFRASTRUCTURE = "infrastructure only";
@@ -29,16 +29,16 @@ const INFRASTRUCTURE = "infrastructure only";
  * Shows the downtime, degraded time and recovery of the services in `names`. If `isScript` is set, the tables
  * show totals instead of rates per year.
  */
-export function serviceTables(compared: Compared, names: readonly string[], isScript: boolean): Blocks {
+export function serviceTables(compared: ComparedRuns, names: readonly string[], isScript: boolean): Blocks {
   const { runs, differences } = compared;
   const { run } = runs[0];
   const perYear = isScript ? "" : " per year";
   const factor = ({ observed }: ServiceResult): number => (isScript ? observed / YEAR : 1);
   const change = (metric: Difference["metric"], span?: string): ColumnOf<VariantRow>[] => [
     [
-      numeric(span === undefined ? CHANGE : withCi(CHANGE, run), span),
+      numeric(span === undefined ? CHANGE : withConfidenceLevel(CHANGE, run), span),
       ({ variant, service }) => {
-        const pairs = pairsIn(differences, service.name, metric);
+        const pairs = differencesInMetric(differences, service.name, metric);
         const [cell, pair] = [
           changeCell(pairs, variant, TIME, factor(service)),
           differenceFromBaseline(pairs, variant),
@@ -50,7 +50,8 @@ export function serviceTables(compared: Compared, names: readonly string[], isSc
     ],
     [
       numeric("chance to beat baseline", span),
-      ({ variant, service }) => chanceOfBetter(pairsIn(differences, service.name, metric), variant),
+      ({ variant, service }) =>
+        chanceOfBetter(differencesInMetric(differences, service.name, metric), variant),
     ],
   ];
   const isTotal = (name: string): boolean => leadingMetric(differences, name) === "downtime_per_year";
@@ -73,7 +74,7 @@ export function serviceTables(compared: Compared, names: readonly string[], isSc
   );
   const total = serviceTable(compared, "Each service in each variant", names.filter(isTotal), [
     [
-      numeric(isScript ? "downtime" : withCi("downtime per year", run)),
+      numeric(isScript ? "downtime" : withConfidenceLevel("downtime per year", run)),
       ({ service }) => (isScript ? scriptDowntimeCell(service) : downtimeCell(service)),
     ],
     ...change("downtime_per_year"),
@@ -85,7 +86,7 @@ export function serviceTables(compared: Compared, names: readonly string[], isSc
     names.filter((name) => isDegraded(runs, name)),
     [
       [
-        numeric(isScript ? "degraded time" : withCi("degraded time per year", run)),
+        numeric(isScript ? "degraded time" : withConfidenceLevel("degraded time per year", run)),
         ({ service }) => degradedCell(service, isScript),
       ],
       ...change("degraded_per_year"),
@@ -102,7 +103,7 @@ export function serviceTables(compared: Compared, names: readonly string[], isSc
 
 /** Builds a table with a group of rows for each service in `names`, or returns undefined if there is none. */
 function serviceTable(
-  { runs, differences }: Compared,
+  { runs, differences }: ComparedRuns,
   caption: string,
   names: readonly string[],
   columns: readonly ColumnOf<VariantRow>[],

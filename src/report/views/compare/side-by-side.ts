@@ -22,7 +22,7 @@ import {
 import { hasExplicitPrecision } from "../floor.ts";
 import { serviceMetrics } from "../metrics.ts";
 import { totalCostCell } from "../run/all-metrics.ts";
-import { availabilityFigure, withCi } from "../services.ts";
+import { availabilityFigure, withConfidenceLevel } from "../services.ts";
 import { qualifiedVerdictCell } from "../verdict.ts";
 import { serviceNames } from "./summary.ts";
 
@@ -49,7 +49,7 @@ export function sideBySideSection(runs: readonly Result[]): Section | undefined 
     {
       id: "side-by-side",
       title: "Side by side",
-      summary: withCi("All metrics", runs[0].run),
+      summary: withConfidenceLevel("All metrics", runs[0].run),
       fold: "screen",
     },
     availabilityFigure("side-by-side-chart", chartRows, hasExplicitPrecision(runs[0].run)),

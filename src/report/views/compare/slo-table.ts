@@ -8,10 +8,10 @@ import type { Estimate } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { formatRoughValue, PERCENT, roughEstimate, type Scale } from "../../../text/format/rough.ts";
 import { groupedTable, numeric, type RowGroup, type TableBlock } from "../../document/document.ts";
-import { withCi } from "../services.ts";
+import { withConfidenceLevel } from "../services.ts";
 import { chanceCell, VERDICTS } from "../verdict.ts";
 import { changeCell } from "./change.ts";
-import { type Compared, pairsIn } from "./variant-pairs.ts";
+import { type ComparedRuns, differencesInMetric } from "./variant-pairs.ts";
 
 /**
  * Formats a difference between two percentages as percentage points, because "%" would suggest a relative
@@ -44,7 +44,10 @@ export function sloGroups(runs: readonly Result[], service: string): RowGroup<Sl
   }));
 }
 
-export function sloTable({ runs, differences }: Compared, names: readonly string[]): TableBlock | undefined {
+export function sloTable(
+  { runs, differences }: ComparedRuns,
+  names: readonly string[],
+): TableBlock | undefined {
   const chance = "chance of a breach";
   return groupedTable(
     "Error budgets and breaches in each variant",
@@ -53,13 +56,14 @@ export function sloTable({ runs, differences }: Compared, names: readonly string
       [differences.length > 0 ? "variant" : "scenario", ({ variant }) => variant],
       [numeric("budget used"), ({ slo }) => shortShare(slo.estimates?.used)],
       [
-        numeric(withCi("per window", runs[0].run), chance),
+        numeric(withConfidenceLevel("per window", runs[0].run), chance),
         ({ slo }) => chanceCell(slo.estimates?.windowBreach),
       ],
       [
         numeric("change vs\u00a0baseline", chance),
         ({ variant, service, isCompared }) =>
-          isCompared && changeCell(pairsIn(differences, service, "window_breach_chance"), variant, POINTS),
+          isCompared &&
+          changeCell(differencesInMetric(differences, service, "window_breach_chance"), variant, POINTS),
       ],
       [numeric("in a year", chance), ({ slo }) => chanceCell(slo.estimates?.yearBreach)?.estimate],
       ["SLO", ({ slo }) => VERDICTS[slo.verdict]],

@@ -1,6 +1,6 @@
 /** The summary of several runs: each service in each variant, changes against the baseline, and costs. */
 
-import { orderHolds } from "../../../metrics/estimates/plausible-order.ts";
+import { isOrderRobust } from "../../../metrics/estimates/plausible-order.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { hasReversibleVerdict } from "../../../metrics/estimates/verdict-doubts.ts";
 import { pluralize } from "../../../text/format/format.ts";
@@ -22,7 +22,7 @@ import { rebalancingBlocks } from "./rebalancing.ts";
 import { hasRecoveryIn, recoverySlosIn, recoverySloTable } from "./recovery.ts";
 import { infrastructureNote, serviceTables } from "./service-tables.ts";
 import { sloGroups, sloTable } from "./slo-table.ts";
-import { type Compared, leadingMetric, pairsIn } from "./variant-pairs.ts";
+import { type ComparedRuns, differencesInMetric, leadingMetric } from "./variant-pairs.ts";
 
 /** The maximum number of table rows, for all services together, in a one-screen summary. */
 export const SCREEN_ROWS = 14;
@@ -36,10 +36,10 @@ interface SummaryOptions {
   readonly closing?: readonly Line[];
 }
 
-export function comparisonSummary(compared: Compared, options: SummaryOptions): Blocks {
+export function comparisonSummary(compared: ComparedRuns, options: SummaryOptions): Blocks {
   const { runs, differences } = compared;
   const { rows, elsewhere, warnings = [], closing = [] } = options;
-  const names = fittingServices(runs, rows);
+  const names = servicesThatFitTable(runs, rows);
   const shown = runs.flatMap(({ services }) => services.filter(({ name }) => names.includes(name)));
   return [
     serviceTables(compared, names, areAllScripted(runs)),
@@ -70,14 +70,14 @@ export function comparisonSummary(compared: Compared, options: SummaryOptions): 
 
 /** Says whether the significant differences and the verdicts hold across the plausible range. */
 function assumptionsLine(
-  { differences }: Compared,
+  { differences }: ComparedRuns,
   names: readonly string[],
   shown: readonly ServiceResult[],
 ): Line | false {
   const pairs = names
-    .flatMap((name) => pairsIn(differences, name, leadingMetric(differences, name)))
+    .flatMap((name) => differencesInMetric(differences, name, leadingMetric(differences, name)))
     .filter(({ order_chance }) => order_chance >= 0);
-  const weak = pairs.filter(({ order_chance, confidence }) => !orderHolds(order_chance, confidence));
+  const weak = pairs.filter(({ order_chance, confidence }) => !isOrderRobust(order_chance, confidence));
   const hasVerdicts = shown.some(hasReversibleVerdict);
   if (pairs.length === 0) return hasVerdicts && { text: "Assumed values could reverse the SLO verdicts." };
   if (weak.length === 0)
@@ -127,7 +127,7 @@ export function serviceNames(runs: readonly Result[]): string[] {
 }
 
 /** Returns the names of as many services as fit in a table of `rows` rows, but at least one. */
-export function fittingServices(runs: readonly Result[], rows: number): string[] {
+export function servicesThatFitTable(runs: readonly Result[], rows: number): string[] {
   let left = rows;
   return serviceNames(runs).filter((name, i) => {
     const tables =

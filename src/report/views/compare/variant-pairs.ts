@@ -4,13 +4,13 @@ import type { Result } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 
 /** Several runs, of which the first is the baseline. `differences` is empty unless they were compared. */
-export interface Compared {
+export interface ComparedRuns {
   readonly runs: readonly Result[];
   readonly differences: readonly Difference[];
 }
 
 /** Returns the differences in one metric of one service. */
-export function pairsIn(
+export function differencesInMetric(
   differences: readonly Difference[],
   service: string,
   metric: Difference["metric"],
@@ -27,7 +27,7 @@ export function leadingMetric(
   service: string,
 ): "infrastructure_downtime_per_year" | "downtime_per_year" {
   const metric = "infrastructure_downtime_per_year";
-  return pairsIn(differences, service, metric).length > 0 ? metric : "downtime_per_year";
+  return differencesInMetric(differences, service, metric).length > 0 ? metric : "downtime_per_year";
 }
 
 /** The pairwise differences in one metric of one service, which can be queried in either order. */
@@ -36,7 +36,7 @@ export class VariantPairs {
   readonly #differences: readonly Difference[];
 
   constructor(differences: readonly Difference[], service: string, metric: Difference["metric"]) {
-    this.#differences = pairsIn(differences, service, metric);
+    this.#differences = differencesInMetric(differences, service, metric);
     this.variants = [...new Set(this.#differences.flatMap(({ than, variant }) => [than, variant]))];
   }
 

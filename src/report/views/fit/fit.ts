@@ -13,9 +13,9 @@ import { formatCount, formatExactPercent, pluralize } from "../../../text/format
 import {
   formatRoughInterval,
   formatRoughValue,
-  PLAIN,
   type Scale,
   TIME,
+  UNITLESS,
 } from "../../../text/format/rough.ts";
 import { parseUnit, YEAR } from "../../../text/units.ts";
 import {
@@ -115,7 +115,9 @@ function estimates(fits: readonly TestedFit[], confidence: number): Blocks {
       estimateCell(interval, scale),
     ];
     const [spread, location] = fit.family.name === "lognormal" ? ["sigma", "median"] : ["shape", "scale"];
-    const parameters = fit.spread ? [row(spread, fit.spread, PLAIN), row(location, fit.location, TIME)] : [];
+    const parameters = fit.spread
+      ? [row(spread, fit.spread, UNITLESS), row(location, fit.location, TIME)]
+      : [];
     return [...parameters, row("mean", fit.mean, TIME)];
   });
   return table("Parameter estimates", rows, [

@@ -16,7 +16,7 @@ import { formatSpan } from "../../../text/format/span.ts";
 import { type Cell, groupedTable, type Section, section, table } from "../../document/document.ts";
 import { flooredAvailability, hasExplicitPrecision, hasSloBelowDowntimeFloor } from "../floor.ts";
 import { type LabeledCell, labeledColumns, metricColumns, serviceMetrics } from "../metrics.ts";
-import { availabilityFigure, withCi } from "../services.ts";
+import { availabilityFigure, withConfidenceLevel } from "../services.ts";
 import { VERDICTS, verdictCell } from "../verdict.ts";
 
 /**
@@ -51,7 +51,11 @@ export function servicesSection({ services, sets, run }: Result, prefix = ""): S
     },
     chartRows.length > 0 &&
       availabilityFigure(`${prefix}services-chart`, chartRows, hasExplicitPrecision(run)),
-    groupedTable("All metrics of each service", groups, labeledColumns("metric", withCi("estimate", run))),
+    groupedTable(
+      "All metrics of each service",
+      groups,
+      labeledColumns("metric", withConfidenceLevel("estimate", run)),
+    ),
     table("Means over identical services", setRows, [
       ["identical services", ({ name, services: members }) => `${name} (${members.length})`],
       [
@@ -128,7 +132,7 @@ export function activitySection({ platform, run }: Result, prefix = ""): Section
       summary: "Failures, restarts and migrations",
       fold: "screen",
     },
-    table("Platform activity", rows, labeledColumns("activity", withCi("estimate", run))),
+    table("Platform activity", rows, labeledColumns("activity", withConfidenceLevel("estimate", run))),
   );
 }
 

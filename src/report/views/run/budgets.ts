@@ -15,8 +15,8 @@ import {
   type TableBlock,
   text,
 } from "../../document/document.ts";
-import { leadingServices, withCi } from "../services.ts";
-import { chanceCell, usedCell } from "../verdict.ts";
+import { leadingServices, withConfidenceLevel } from "../services.ts";
+import { budgetUsedCell, chanceCell } from "../verdict.ts";
 import { withMinorFolded } from "./minor-causes.ts";
 
 /** One SLO, with the name of its service or variant. */
@@ -49,14 +49,14 @@ export function budgetTable(
     title: `SLO of ${words}`,
     rows: shown.filter(({ threshold }) => threshold.words === words),
   }));
-  const [budget, chance] = ["error budget", withCi("chance of a breach", run)];
+  const [budget, chance] = ["error budget", withConfidenceLevel("chance of a breach", run)];
   return groupedTable("The error budget of each SLO, and the chance of a breach", groups, [
     [subject, ({ label }) => label],
     [
       numeric("allowed", budget),
       ({ threshold: { estimates } }) => estimates?.allowed && formatBudget(estimates.allowed.estimate),
     ],
-    [numeric("used", budget), ({ threshold }) => usedCell(threshold)],
+    [numeric("used", budget), ({ threshold }) => budgetUsedCell(threshold)],
     [numeric("per window", chance), ({ threshold }) => chanceCell(threshold.estimates?.windowBreach)],
     [numeric("in a year", chance), ({ threshold }) => chanceCell(threshold.estimates?.yearBreach)],
   ]);
@@ -86,7 +86,7 @@ export function budgetCausesTable(
   return groupedTable("The share of each error budget that each root cause uses", groups, [
     ["root cause", ({ of }) => causeDisplayName(of)],
     [
-      numeric(withCi("share of the error budget", run)),
+      numeric(withConfidenceLevel("share of the error budget", run)),
       ({ value }) => ({ ...formatRoughInterval(value, PERCENT), bar: value.estimate }),
     ],
     [numeric("mean downtime"), ({ value, allowed }) => roughEstimate(scaleInterval(value, allowed), TIME)],

@@ -7,7 +7,7 @@ import { formatShareOfTotal } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { formatRoughValue, PERCENT, roughEstimate, TIME } from "../../../text/format/rough.ts";
 import { groupedTable, type Line, numeric, type Section, section, text } from "../../document/document.ts";
-import { DEGRADED_SHOWN_MIN, withCi } from "../services.ts";
+import { DEGRADED_SHOWN_MIN, withConfidenceLevel } from "../services.ts";
 
 /** The smallest share of the degraded time for which a sentence names a cause or a resource. */
 const NAMED_SHARE_MIN = 0.05;
@@ -59,7 +59,7 @@ export function degradedSection(result: Result, prefix: string): Section | undef
     groupedTable("Degraded time by cause", groups, [
       ["cause", ({ of }) => causeDisplayName(of)],
       [
-        numeric(withCi("share of degraded time", run)),
+        numeric(withConfidenceLevel("share of degraded time", run)),
         ({ value }) => ({ ...formatShareOfTotal(value), bar: value.estimate }),
       ],
       [

@@ -18,8 +18,8 @@ import {
   section,
   text,
 } from "../../document/document.ts";
-import { briefTime, hasExplicitPrecision, hasSloBelowDowntimeFloor } from "../floor.ts";
-import { leadingServices, withCi } from "../services.ts";
+import { briefYearlyDowntime, hasExplicitPrecision, hasSloBelowDowntimeFloor } from "../floor.ts";
+import { leadingServices, withConfidenceLevel } from "../services.ts";
 import { MINOR_SHARE, withMinorFolded } from "./minor-causes.ts";
 import { rootCausesTable } from "./root-causes.ts";
 
@@ -82,7 +82,7 @@ function sharesFigure({ run }: Result, services: readonly ServiceResult[], break
     rows: (isFolded ? withMinorFolded(shares[metric]) : shares[metric]).map(({ of, value }: FamilyValue) => ({
       label: causeDisplayName(of),
       share: { ...value, upper: Math.min(1, value.upper) },
-      downtime: briefTime(
+      downtime: briefYearlyDowntime(
         scaleInterval(value, metrics.downtime_per_year.estimate),
         hasExplicitPrecision(run) || hasSloBelowDowntimeFloor({ thresholds }),
       ),
@@ -104,11 +104,12 @@ function sharesFigure({ run }: Result, services: readonly ServiceResult[], break
   const description = bars.map(({ group, label, value }) => `${group}, ${label}: ${value}.`).join(" ");
   return figure(
     title,
-    () => drawShares({ id, title, description, rows: bars, axis: withCi("share of downtime", run) }),
+    () =>
+      drawShares({ id, title, description, rows: bars, axis: withConfidenceLevel("share of downtime", run) }),
     groupedTable(`Downtime by ${by}`, groups, [
       [by, ({ label }) => label],
       [
-        numeric(withCi("share of downtime", run)),
+        numeric(withConfidenceLevel("share of downtime", run)),
         ({ share }) => ({ ...formatShareOfTotal(share), bar: share.estimate }),
       ],
       [numeric("downtime per year"), ({ downtime }) => downtime],

@@ -62,7 +62,7 @@ export function durationsSection({ shown, result }: RunData, prefix: string): Se
         ...curves.map(
           ({ label, points }): ColumnOf<number> => [
             numeric(label),
-            (x) => formatRoughValue(shareBeyond(points, x), PERCENT),
+            (x) => formatRoughValue(shareOfOutagesLongerThan(points, x), PERCENT),
           ],
         ),
       ]),
@@ -79,6 +79,6 @@ export function durationsSection({ shown, result }: RunData, prefix: string): Se
 }
 
 /** Returns the share of outages that last longer than `x` seconds. */
-export function shareBeyond(points: readonly StepPoint[], x: number): number {
+export function shareOfOutagesLongerThan(points: readonly StepPoint[], x: number): number {
   return points.findLast((point) => point.x <= x)?.share ?? 1;
 }

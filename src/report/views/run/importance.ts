@@ -1,5 +1,9 @@
 /** The importance of components, and the minimal cut sets that took services down. */
-import { downtimeSavedBy, type Importance, measureOf } from "../../../metrics/estimates/importance.ts";
+import {
+  downtimeSavedBy,
+  type Importance,
+  importanceMeasureOf,
+} from "../../../metrics/estimates/importance.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import {
   type Estimate,
@@ -46,8 +50,8 @@ export function importanceSection(result: Result, most: number, prefix = ""): Se
         numeric("downtime saved per year if it never failed"),
         (row) => yearlyTime(downtimeSavedBy(row), services.some(hasSloBelowDowntimeFloor)),
       ],
-      [numeric("Fussell-Vesely"), (row) => formatShareOfTotal(measureOf(row, "fussell_vesely"))],
-      [numeric("Birnbaum"), (row) => birnbaumCell(measureOf(row, "birnbaum"))],
+      [numeric("Fussell-Vesely"), (row) => formatShareOfTotal(importanceMeasureOf(row, "fussell_vesely"))],
+      [numeric("Birnbaum"), (row) => birnbaumCell(importanceMeasureOf(row, "birnbaum"))],
     ]),
     groupedTable(
       "Minimal cut sets: failures that together took a service down",

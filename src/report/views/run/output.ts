@@ -5,7 +5,7 @@ import type { RunOutcome } from "../../../runner/run.ts";
 import { formatCount, formatDuration, pluralize } from "../../../text/format/format.ts";
 import { shellWord } from "../../../text/shell-word.ts";
 import { type Document, type Line, quiet, section, text, withExactCells } from "../../document/document.ts";
-import { withAskedDigits } from "../floor.ts";
+import { withRequestedDigits } from "../floor.ts";
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import { interruptedRunDocument } from "../interrupted-run.ts";
 import { leadingServices } from "../services.ts";
@@ -62,7 +62,10 @@ export function runOutput(run: PrintableRun, hints: readonly string[], options: 
     ...(options.markdown ? [] : hints),
   ].map(quiet);
   if (!options.full)
-    return { title, blocks: withAskedDigits(runSummary(result, ONE_SCREEN, warnings, closing), [result]) };
+    return {
+      title,
+      blocks: withRequestedDigits(runSummary(result, ONE_SCREEN, warnings, closing), [result]),
+    };
   const isHard = result.rules.map(({ must }) => must);
   return {
     title,

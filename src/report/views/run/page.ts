@@ -2,7 +2,7 @@
 
 import type { Blocks } from "../../document/document.ts";
 import type { ReportedRun, RunData } from "../../read/run-data.ts";
-import { withAskedDigits } from "../floor.ts";
+import { withRequestedDigits } from "../floor.ts";
 import { isSinglePoint, singlePointsSection, warningsSection, withFilteredWarnings } from "../warnings.ts";
 import { activitySection, costSection, rulesSection, servicesSection } from "./all-metrics.ts";
 import { assumptionsSection } from "./assumptions.ts";
@@ -55,5 +55,5 @@ export function runSections({ run, commands }: ReportedRun, prefix: string, base
     assumptionsSection(run, prefix, baseline),
     reproduceSection(run, commands, prefix, baseline),
   ];
-  return withAskedDigits(sections, [result]);
+  return withRequestedDigits(sections, [result]);
 }

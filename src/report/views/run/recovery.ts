@@ -10,7 +10,7 @@ import {
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { formatRareChance, formatRareRate } from "../../../text/format/chance.ts";
 import { type Estimate, formatDuration, formatDurationInterval } from "../../../text/format/format.ts";
-import { formatRoughValue, PERCENT, PLAIN, roughEstimate, TIME } from "../../../text/format/rough.ts";
+import { formatRoughValue, PERCENT, roughEstimate, TIME, UNITLESS } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import { drawStepCurves, type StepPoint } from "../../charts/index.ts";
 import {
@@ -28,8 +28,14 @@ import {
 } from "../../document/document.ts";
 import type { ShownService } from "../../read/run-data.ts";
 import { metricColumns } from "../metrics.ts";
-import { briefDowntimeCell, degradedCell, leadingServices, quantileText, withCi } from "../services.ts";
-import { CURVES_MAX, SURVIVAL_TABLE_DURATIONS, shareBeyond } from "./durations.ts";
+import {
+  briefDowntimeCell,
+  degradedCell,
+  leadingServices,
+  quantileText,
+  withConfidenceLevel,
+} from "../services.ts";
+import { CURVES_MAX, SURVIVAL_TABLE_DURATIONS, shareOfOutagesLongerThan } from "./durations.ts";
 
 /** `LISTED_METRICS` holds the data loss metrics that no other table of the section shows. */
 const {
@@ -76,7 +82,7 @@ export function recoveryTable(
     [numeric("median", time), ({ metrics }) => shortDuration(metrics.outage_duration_median)],
     [numeric("p95", time), ({ metrics }) => shortDuration(metrics.outage_duration_p95)],
     [
-      numeric(withCi("chance in a year", run), loss),
+      numeric(withConfidenceLevel("chance in a year", run), loss),
       ({ metrics: { chance_of_data_loss: chance } }) => chance && formatRareChance(chance),
     ],
     [numeric("mean", loss), ({ metrics }) => shortDuration(metrics.data_loss_mean)],
@@ -93,7 +99,7 @@ export function scriptRecoveryColumns<Row>(serviceOf: (row: Row) => ServiceEstim
     column("median", time, ({ metrics }) => shortDuration(metrics.outage_duration_median) ?? "none"),
     column("longest", time, ({ metrics }) => shortDuration(metrics.outage_duration_longest)),
     column("losses", loss, ({ metrics: { data_losses_per_year: rate }, observed }) =>
-      rate === undefined ? undefined : formatRoughValue((rate.estimate * observed) / YEAR, PLAIN),
+      rate === undefined ? undefined : formatRoughValue((rate.estimate * observed) / YEAR, UNITLESS),
     ),
     column("mean", loss, ({ metrics }) => shortDuration(metrics.data_loss_mean)),
     column("largest", loss, ({ metrics }) => shortDuration(metrics.data_loss_largest)),
@@ -161,11 +167,14 @@ function breakdownTable(
     [
       [by, ({ of }) => causeDisplayName(of)],
       [
-        numeric(isScript ? "losses" : withCi("losses per year", run)),
+        numeric(isScript ? "losses" : withConfidenceLevel("losses per year", run)),
         ({ value, observed }) =>
-          isScript ? formatRoughValue((value.estimate * observed) / YEAR, PLAIN) : formatRareRate(value),
+          isScript ? formatRoughValue((value.estimate * observed) / YEAR, UNITLESS) : formatRareRate(value),
       ],
-      [numeric(withCi("mean data loss", run)), ({ mean }) => mean && formatDurationInterval(mean)],
+      [
+        numeric(withConfidenceLevel("mean data loss", run)),
+        ({ mean }) => mean && formatDurationInterval(mean),
+      ],
     ],
     { hasTitle: true },
   );
@@ -210,5 +219,5 @@ export function recoveryFigures(id: string, services: readonly LabeledService[],
 }
 
 function shareColumn({ label, points }: { label: string; points: readonly StepPoint[] }): ColumnOf<number> {
-  return [numeric(label), (seconds) => formatRoughValue(shareBeyond(points, seconds), PERCENT)];
+  return [numeric(label), (seconds) => formatRoughValue(shareOfOutagesLongerThan(points, seconds), PERCENT)];
 }

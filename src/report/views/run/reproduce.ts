@@ -1,7 +1,7 @@
 /** How a run was made, how to repeat it, and how to open its tables. */
 import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
 import { DEFAULT_PRECISION_GOAL, extrapolatedNeed, formatPrecision } from "../../../runner/precision.ts";
-import { FILES_FILE } from "../../../storage/run-folder.ts";
+import { REFERENCED_FILES_FILE } from "../../../storage/run-folder.ts";
 import { TABLES } from "../../../tables/tables.ts";
 import { formatCount, formatExactPercent } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
@@ -60,7 +60,7 @@ export function commandBlocks(
     text(
       "The same scenario, seed and version of quorate give the same tables, byte for byte. Run these commands in the folder of this report.",
       names.length > 0 &&
-        `The scenario reads ${joined(names)}, relative to its own folder. Copies are in this report and in ${FILES_FILE}.`,
+        `The scenario reads ${joined(names)}, relative to its own folder. Copies are in this report and in ${REFERENCED_FILES_FILE}.`,
     ),
     commands.map(({ purpose, command }) => [text(`${purpose}:`), code(command)]),
   ];

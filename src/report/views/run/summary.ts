@@ -4,7 +4,7 @@ import { hasRecoveryFigures, type Result, type ServiceResult } from "../../../me
 import { complementInterval } from "../../../statistics/nines.ts";
 import { formatDayMinute } from "../../../text/format/day-time.ts";
 import { formatAvailability, formatDuration } from "../../../text/format/format.ts";
-import { chanceOrBound, formatRoughValue, PLAIN } from "../../../text/format/rough.ts";
+import { chanceOrBound, formatRoughValue, UNITLESS } from "../../../text/format/rough.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
@@ -37,7 +37,7 @@ import {
   SERVICES_ON_SCREEN,
   scriptDegradedCell,
   scriptDowntimeCell,
-  withCi,
+  withConfidenceLevel,
 } from "../services.ts";
 import {
   budgetCell,
@@ -54,7 +54,7 @@ import { degradedCauseLines } from "./degraded.ts";
 import { soleSloBudgetUsedText } from "./plausible-range.ts";
 import { recoveryTable, scriptRecoveryTable } from "./recovery.ts";
 import { rootCausesTable } from "./root-causes.ts";
-import { intervalCoverageNote, measureFirstLines } from "./uncertainty.ts";
+import { intervalCoverageNote, measurementAdviceLines } from "./uncertainty.ts";
 import { approximateYearsLine } from "./years.ts";
 
 /** The most rows of each kind that a summary shows. */
@@ -116,7 +116,7 @@ export function runSummary(
       uncertainCallsLine(result.run.diagnostics, services[0]?.name),
       ...notes,
       ...uncertainty,
-      ...measureFirstLines(result, services, !isShort),
+      ...measurementAdviceLines(result, services, !isShort),
       ...closing,
     ),
   ];
@@ -141,7 +141,7 @@ export function runOverviewSection(result: Result, prefix: string): Section | un
     table("SLO verdict, availability and error budget of each service", services, [
       ["service", (service) => nameCell(result, service)],
       ["SLO", qualifiedVerdictCell],
-      [numeric(withCi("availability", run)), availabilityCell],
+      [numeric(withConfidenceLevel("availability", run)), availabilityCell],
       [numeric("downtime per year"), (service) => downtimeCell(service)],
       [numeric("degraded per year"), degradedCell],
       [numeric("error budget used"), budgetCell],
@@ -156,7 +156,7 @@ export function runOverviewSection(result: Result, prefix: string): Section | un
       ...metWindowLines(services),
       ...missedOrUndecidedSloLines(services),
       ...degradedCauseLines(services),
-      ...measureFirstLines(result, services, true),
+      ...measurementAdviceLines(result, services, true),
       omitted,
       metricsOnlyLine(result),
       intervalNote([result], services),
@@ -167,7 +167,7 @@ export function runOverviewSection(result: Result, prefix: string): Section | un
 function availabilityTable(result: Result, services: readonly ServiceResult[]): TableBlock | undefined {
   return table("Availability of each service", services, [
     ["service", (service) => nameCell(result, service)],
-    [numeric(withCi("availability", result.run)), availabilityCell],
+    [numeric(withConfidenceLevel("availability", result.run)), availabilityCell],
     [numeric("infrastructure only"), infrastructureCell],
     ["SLO", qualifiedVerdictCell],
   ]);
@@ -200,7 +200,7 @@ function yearTable({ run }: Result, services: readonly ServiceResult[]): TableBl
   const [downtime, chance] = ["downtime per year", "chance in a given year"];
   return table("Downtime per year: mean, p90, p99, and the chance of a bad year", services, [
     ["service", ({ name }) => name],
-    [numeric(withCi("mean", run), downtime), (service) => downtimeCell(service)],
+    [numeric(withConfidenceLevel("mean", run), downtime), (service) => downtimeCell(service)],
     [numeric("p90", downtime), ({ metrics }) => quantileText(metrics.availability_worst_year_in_10)],
     [numeric("p99", downtime), ({ metrics }) => quantileText(metrics.availability_worst_year_in_100)],
     [numeric("degraded per year"), degradedCell],
@@ -226,7 +226,7 @@ function scriptTables({ run }: Result, services: readonly ServiceResult[], limit
       [
         numeric("outages"),
         ({ metrics, observed }) =>
-          formatRoughValue((metrics.outages_per_year.estimate * observed) / YEAR, PLAIN),
+          formatRoughValue((metrics.outages_per_year.estimate * observed) / YEAR, UNITLESS),
       ],
       ["SLO", verdictCell],
     ]),

@@ -17,7 +17,7 @@ import {
   section,
 } from "../../document/document.ts";
 import { hasExplicitPrecision, hasSloBelowDowntimeFloor, yearlyTime } from "../floor.ts";
-import { intervalNote, leadingServices, withCi } from "../services.ts";
+import { intervalNote, leadingServices, withConfidenceLevel } from "../services.ts";
 import { assumedValueText } from "./assumed-value-text.ts";
 import { parameterName } from "./parameter-name.ts";
 import { plausibleRangeLine, plausibleRangeSection } from "./plausible-range.ts";
@@ -26,7 +26,7 @@ import { plausibleRangeLine, plausibleRangeSection } from "./plausible-range.ts"
  * Returns lines that name the uncertain parameters and assumed values on which the results depend, and advise
  * which to measure first.
  */
-export function measureFirstLines(
+export function measurementAdviceLines(
   result: Result,
   services: readonly ServiceResult[],
   isFull: boolean,
@@ -34,7 +34,7 @@ export function measureFirstLines(
   return [...uncertainParameterLines(result, services), plausibleRangeLine(result, isFull)];
 }
 
-/** Says what the confidence intervals cover, unless `measureFirstLines` does. */
+/** Says what the confidence intervals cover, unless `measurementAdviceLines` does. */
 export function intervalCoverageNote(result: Result, services: readonly ServiceResult[]): Line | undefined {
   const isRepeated = result.run.unknowns === undefined && plausibleRangeLine(result) !== undefined;
   return isRepeated ? undefined : intervalNote([result], services);
@@ -79,7 +79,7 @@ function parameterSection(result: Result, most: number, prefix: string): Section
         ({ share }) => ({ estimate: formatWholePercent(share), interval: "", bar: share }),
       ],
       [
-        numeric(withCi("downtime per year if it is at its median", result.run)),
+        numeric(withConfidenceLevel("downtime per year if it is at its median", result.run)),
         (row) => yearlyTime(row.value, hasSloBelowDowntimeFloor(row)),
       ],
     ]),

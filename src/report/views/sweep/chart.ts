@@ -8,7 +8,7 @@ import { joinEstimateAndInterval } from "../../../text/format/rough.ts";
 import { drawIntervals, type IntervalRow } from "../../charts/index.ts";
 import { type Figure, figure } from "../../document/document.ts";
 import type { DesignResult, SweepData } from "../../read/sweep.ts";
-import { withCi } from "../services.ts";
+import { withConfidenceLevel } from "../services.ts";
 import { CHART_VERDICTS } from "../verdict.ts";
 import {
   costsDiffer,
@@ -57,7 +57,7 @@ export function downtimeFigure(data: SweepData, answer: SweepAnswer, service: nu
   const shown = sorted.slice(first, first + ROWS_MAX);
   const order = `${isByCost ? "cheapest" : "lowest"} first`;
   const range = `ranks ${first + 1} to ${first + shown.length} of ${formatCount(sorted.length)}`;
-  const title = `${withCi(`Downtime of ${data.run.services[service]} per year`, data.run)} by design, ${order}${shown.length < sorted.length ? `: ${range}` : ""}`;
+  const title = `${withConfidenceLevel(`Downtime of ${data.run.services[service]} per year`, data.run)} by design, ${order}${shown.length < sorted.length ? `: ${range}` : ""}`;
   const groups = groupsOf(data, shown, service);
   return figure(
     title,

@@ -29,7 +29,7 @@ import {
 import type { DesignResult, DesignService, SweepData } from "../../read/sweep.ts";
 import { flooredAvailability, yearlyTime } from "../floor.ts";
 import { shortDuration } from "../run/recovery.ts";
-import { DEGRADED_SHOWN_MIN, withCi } from "../services.ts";
+import { DEGRADED_SHOWN_MIN, withConfidenceLevel } from "../services.ts";
 import { VERDICTS } from "../verdict.ts";
 import { costsDiffer, needsSubFloorDigits, type SweepAnswer, sortedDesigns } from "./answer.ts";
 import { parameterNames } from "./names.ts";
@@ -77,7 +77,10 @@ export function briefTable(data: SweepData, answer: SweepAnswer, service: number
     ["selection", (design) => withoutReason(selectionCell(data, design))],
     [numeric("SLO"), (design) => ownSloText(data, design, service)],
     ["verdict", (design) => withoutReason(verdictCell(data, design, design.services[service]))],
-    [numeric(withCi("downtime/year", data.run)), ({ services }) => downtimeCell(data, services[service])],
+    [
+      numeric(withConfidenceLevel("downtime/year", data.run)),
+      ({ services }) => downtimeCell(data, services[service]),
+    ],
     replicationsColumn(data),
   ];
   const downtimes = table(serviceHeading(data, service), shown, columns, { hasTitle: true });
@@ -138,9 +141,9 @@ export function serviceTable(data: SweepData, design: DesignResult, limit: numbe
       ["service", ({ name }) => name],
       [numeric("SLO"), sloText],
       ["SLO verdict", (service) => verdictCell(data, design, service)],
-      [numeric(withCi("availability", data.run)), (service) => availabilityCell(data, service)],
-      [numeric(withCi("downtime per year", data.run)), (service) => downtimeCell(data, service)],
-      [numeric(withCi("degraded per year", data.run)), degradedCell],
+      [numeric(withConfidenceLevel("availability", data.run)), (service) => availabilityCell(data, service)],
+      [numeric(withConfidenceLevel("downtime per year", data.run)), (service) => downtimeCell(data, service)],
+      [numeric(withConfidenceLevel("degraded per year", data.run)), degradedCell],
       [
         numeric("error budget per year"),
         ({ target }) => target !== undefined && formatDuration(yearlyErrorBudgetOf(target)),
@@ -165,9 +168,12 @@ export function designTable(
     ["selection", (design) => selectionCell(data, design)],
     [numeric("SLO"), (design) => ownSloText(data, design, service)],
     ["SLO verdict", (design) => verdictCell(data, design, design.services[service])],
-    [numeric(withCi("downtime per year", data.run)), ({ services }) => downtimeCell(data, services[service])],
     [
-      numeric(withCi("degraded per year", data.run)),
+      numeric(withConfidenceLevel("downtime per year", data.run)),
+      ({ services }) => downtimeCell(data, services[service]),
+    ],
+    [
+      numeric(withConfidenceLevel("degraded per year", data.run)),
       ({ services }) => isAnyDegraded && (degradedCell(services[service]) ?? "none seen"),
     ],
     [
@@ -242,7 +248,7 @@ function recoveryTable(
       ),
       [numeric("p95 recovery time"), ({ recoveryTime }) => shortDuration(recoveryTime)],
       [
-        numeric(withCi("chance in a year", data.run), "data loss"),
+        numeric(withConfidenceLevel("chance in a year", data.run), "data loss"),
         ({ lossChance }) => lossChance && formatRareChance(lossChance),
       ],
       [numeric("mean", "data loss"), ({ meanLoss }) => shortDuration(meanLoss)],

@@ -4,7 +4,7 @@ import { formatWholePercent } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
 import type { DesignResult, SweepData } from "../../read/sweep.ts";
-import { briefTime } from "../floor.ts";
+import { briefYearlyDowntime } from "../floor.ts";
 import { decidingServiceIndex, needsSubFloorDigits } from "./answer.ts";
 import { parameterNames } from "./names.ts";
 import { largestEffectSentence, rankingOf } from "./sensitivity.ts";
@@ -146,9 +146,10 @@ export function downtimeRange(data: SweepData, service: number): string {
  */
 function timeText(data: SweepData, service: number, downtime: Estimate): string {
   const keeps = needsSubFloorDigits(data, data.designs[0].services[service]);
-  if (downtime.estimate > 0 || !Number.isFinite(downtime.upper)) return briefTime(downtime, keeps).estimate;
+  if (downtime.estimate > 0 || !Number.isFinite(downtime.upper))
+    return briefYearlyDowntime(downtime, keeps).estimate;
   const { upper } = downtime;
-  const bound = briefTime({ estimate: upper, lower: upper, upper }, keeps);
+  const bound = briefYearlyDowntime({ estimate: upper, lower: upper, upper }, keeps);
   return bound.exact === undefined ? `< ${bound.estimate}` : bound.estimate;
 }
 

@@ -7,7 +7,7 @@ import type { WarningCode } from "../../../warnings/catalog.ts";
 import { type Warning, warningLine } from "../../../warnings/warning.ts";
 import { type Line, quiet, warn } from "../../document/document.ts";
 import type { DesignResult, SweepData } from "../../read/sweep.ts";
-import { briefTime } from "../floor.ts";
+import { briefYearlyDowntime } from "../floor.ts";
 import { isAboutImport } from "../import-gaps.ts";
 import { omissionsLine } from "../omissions.ts";
 import { DEGRADED_SHOWN_MIN } from "../services.ts";
@@ -60,7 +60,10 @@ export function tableRemarks(data: SweepData, service: number): string[] {
     data,
     degraded.map(({ design }) => design),
   );
-  return [...misses, `${name} is also degraded for up to ${briefTime(time).estimate} a year ${scope}.`];
+  return [
+    ...misses,
+    `${name} is also degraded for up to ${briefYearlyDowntime(time).estimate} a year ${scope}.`,
+  ];
 }
 
 /**

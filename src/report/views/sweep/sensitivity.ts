@@ -18,7 +18,7 @@ import {
   text,
 } from "../../document/document.ts";
 import type { SweepData } from "../../read/sweep.ts";
-import { withCi } from "../services.ts";
+import { withConfidenceLevel } from "../services.ts";
 import { moreServicesLine, type SweepLimits } from "./designs.ts";
 import { parameterNames } from "./names.ts";
 
@@ -153,7 +153,7 @@ export function sensitivityFigure(data: SweepData, ranking: Ranking): Figure {
   const { service, term, measure, effects } = ranking;
   const shown = effects.slice(0, CHART_ROWS_MAX);
   const part = shown.length < effects.length ? `, the ${shown.length} largest of ${effects.length}` : "";
-  const title = `Sensitivity of ${service}: ${withCi(term, data.run)}${part}`;
+  const title = `Sensitivity of ${service}: ${withConfidenceLevel(term, data.run)}${part}`;
   const isShare = SHARES.includes(measure);
   const chart = {
     id: `sensitivity-${data.run.services.indexOf(service)}`,
@@ -194,8 +194,11 @@ export function effectTable(
   };
   return table(`Sensitivity of ${service} by parameter`, effects.slice(0, limit), [
     ["parameter", ({ label }) => label],
-    [numeric(withCi(heading, data.run)), withBar],
-    [numeric(withCi(second?.heading ?? "", data.run)), (effect) => effect.second && formatted(effect.second)],
+    [numeric(withConfidenceLevel(heading, data.run)), withBar],
+    [
+      numeric(withConfidenceLevel(second?.heading ?? "", data.run)),
+      (effect) => effect.second && formatted(effect.second),
+    ],
     [extra?.[0] ?? "", ({ parameter }) => extra?.[1](parameter)],
   ]);
 }

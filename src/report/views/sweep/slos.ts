@@ -17,7 +17,7 @@ import {
   text,
 } from "../../document/document.ts";
 import type { DesignResult, DesignSlo, SweepData } from "../../read/sweep.ts";
-import { withCi } from "../services.ts";
+import { withConfidenceLevel } from "../services.ts";
 import { VERDICTS } from "../verdict.ts";
 import { parameterNames } from "./names.ts";
 
@@ -63,7 +63,7 @@ export function sloTables(data: SweepData, designs: readonly DesignResult[], ser
         ),
         ["verdict", ({ design, slo }) => verdictCell(data, design, slo)],
         [
-          numeric(withCi(isRecovery ? chance : BUDGET_USED[first.measure], data.run)),
+          numeric(withConfidenceLevel(isRecovery ? chance : BUDGET_USED[first.measure], data.run)),
           ({ slo: { value, limit } }) =>
             value &&
             (isRecovery ? formatRareChance(value) : percentCell(isTime ? used(value, limit) : value)),

@@ -9,7 +9,7 @@ import { type Dependent, dependentsOf, passesEffect } from "../../../model/struc
 import type { EffectSpec } from "../../schema/effects.ts";
 import type { Compilation } from "../compilation.ts";
 import { effectOf } from "../dependencies.ts";
-import { reach } from "../reach.ts";
+import { reachableFrom } from "../reach.ts";
 import { withEnclosing } from "./domain-graph.ts";
 
 /** The failure effects that make a location unreachable from outside. */
@@ -64,7 +64,7 @@ export function scriptedDomainEffects(
       for (const dependent of passing) inside.add(dependent);
       return passing.filter(({ owner }) => owner === "domain").map(({ subject }) => subject);
     };
-    reach([origin], next);
+    reachableFrom([origin], next);
   }
   if (!UNREACHABLE.includes(effectSpec?.effect))
     return { failed, impaired, inside: [...inside], outside: [] };
@@ -88,7 +88,7 @@ export function scriptedDomainEffects(
   // in the location depends on them or a host elsewhere would stop without them. Mark the rest as down. For
   // example, a domain may hold only a quorum witness and no hosts. Marking it as down takes away the
   // witness's vote.
-  const contained = reach(impaired, (domain) =>
+  const contained = reachableFrom(impaired, (domain) =>
     dependents[domain]
       .filter(({ owner, requirement }) => owner === "domain" && requirement.isIn)
       .map(({ subject }) => subject),

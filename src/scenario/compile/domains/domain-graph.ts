@@ -1,6 +1,6 @@
 /** Traverses the graph of failure domains along their locations and dependencies. */
 import type { Domain, Requirement } from "../../../model/domains.ts";
-import { reach } from "../reach.ts";
+import { reachableFrom } from "../reach.ts";
 
 /**
  * Returns the domains listed in `inside`, followed by all domains that contain them or that they depend on,
@@ -10,7 +10,7 @@ export function withEnclosing(
   { domains }: { readonly domains: readonly Domain[] },
   inside: readonly number[],
 ): number[] {
-  return [...reach(inside, domainParentsLookup(domains))];
+  return [...reachableFrom(inside, domainParentsLookup(domains))];
 }
 
 /**
@@ -19,13 +19,13 @@ export function withEnclosing(
  */
 export function locationsOf(domains: readonly Domain[], requirements: readonly Requirement[]): number[] {
   const around = (of: readonly Requirement[]) => of.flatMap((each) => (each.isIn ? each.domains : []));
-  return [...reach(around(requirements), (domain) => around(domains[domain].requirements))];
+  return [...reachableFrom(around(requirements), (domain) => around(domains[domain].requirements))];
 }
 
 /** Returns all domains that contain `domain` or that it depends on, directly or indirectly. */
 export function ancestorsOf(domains: readonly Domain[], domain: number): Set<number> {
   const outer = domainParentsLookup(domains);
-  return reach(outer(domain), outer);
+  return reachableFrom(outer(domain), outer);
 }
 
 /** Returns a function that lists the domains that a domain is directly in or directly needs. */

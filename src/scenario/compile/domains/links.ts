@@ -1,6 +1,6 @@
 /** Compiles the links between sites, and the dependencies of hosts on equipment across a link. */
 import type { Requirement } from "../../../model/domains.ts";
-import { LINKED_SITES_MAX, linkedSites, siteAround, siteOfDomain } from "../../../model/sites.ts";
+import { enclosingSite, LINKED_SITES_MAX, linkedSites, siteOfDomain } from "../../../model/sites.ts";
 import type { KeyPath } from "../../paths.ts";
 import type { Name } from "../../schema/reference.ts";
 import type { Compilation } from "../compilation.ts";
@@ -49,7 +49,7 @@ export function pairsBetween(compilation: Compilation, between: readonly Name[],
  */
 export function checkLinkEnds(compilation: Compilation, links: readonly number[], path: KeyPath): void {
   const { domains, sites } = compilation;
-  const outerOf = (end: number): number => siteAround(domains, domains[end].requirements, sites);
+  const outerOf = (end: number): number => enclosingSite(domains, domains[end].requirements, sites);
   const end = links.flatMap((link) => domains[link].between ?? []).find((each) => outerOf(each) >= 0);
   if (end !== undefined)
     compilation.report(
@@ -66,7 +66,7 @@ export function linkRequirements(
   { domains, sites }: Compilation,
   needs: readonly Requirement[],
 ): Requirement[] {
-  const home = sites.length === 0 ? -1 : siteAround(domains, needs, sites);
+  const home = sites.length === 0 ? -1 : enclosingSite(domains, needs, sites);
   if (home < 0) return [];
   return needs.flatMap(({ effect, domains: needed }): Requirement[] => {
     if (effect === "down" || effect === "slow") return [];

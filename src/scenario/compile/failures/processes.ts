@@ -11,8 +11,8 @@ import {
   isNever,
   mean,
 } from "../../../kernel/distributions.ts";
-import type { FailureProcess, Owner } from "../../../model/failures.ts";
-import { crashMarkOf } from "../../../model/failures.ts";
+import type { FailureOwnerKind, FailureProcess } from "../../../model/failures.ts";
+import { crashFlagFor } from "../../../model/failures.ts";
 import { type KeyPath, pathText } from "../../paths.ts";
 import type { FailureSpec } from "../../schema/failures.ts";
 import { type Compilation, NEVER } from "../compilation.ts";
@@ -30,7 +30,7 @@ interface FailureSettings {
  */
 export function addProcesses(
   compilation: Compilation,
-  owner: Owner,
+  owner: FailureOwnerKind,
   subject: number,
   kind: string,
   { failures, age = 0, resetsAfter = NEVER }: FailureSettings,
@@ -75,7 +75,7 @@ export function addProcesses(
       ...(noticed && (mean(noticed) > 0 || tested !== undefined) && { noticed }),
       ...(tested && { tested }),
       ...(spec.scope && { scope: spec.scope }),
-      ...crashMarkOf(owner, failure),
+      ...crashFlagFor(owner, failure),
       ...(repair === undefined
         ? resetOf(spec, resetsAfter)
         : { repair, crew: compilation.crewOf(owner, by) }),
@@ -113,7 +113,7 @@ function resetOf(
  */
 function renewalOf(
   compilation: Compilation,
-  owner: Owner,
+  owner: FailureOwnerKind,
   { lifetime, isAgeing, aged, renewed }: FailureSpec,
   path: KeyPath,
 ): FailureProcess["renewed"] {
@@ -135,7 +135,7 @@ function renewalOf(
   return word ?? changes.indexOf(renewed);
 }
 
-const RENEWALS: Readonly<Record<Owner, readonly ("restart" | "migration")[]>> = {
+const RENEWALS: Readonly<Record<FailureOwnerKind, readonly ("restart" | "migration")[]>> = {
   host: ["restart"],
   instance: ["restart", "migration"],
   domain: ["restart"],

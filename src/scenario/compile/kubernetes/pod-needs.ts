@@ -6,7 +6,7 @@ import type { Name } from "../../schema/reference.ts";
 import type { GroupSpec } from "../../schema/workloads.ts";
 import type { Compilation } from "../compilation.ts";
 import { groupsOf } from "../groups.ts";
-import { reach } from "../reach.ts";
+import { reachableFrom } from "../reach.ts";
 
 /** Adds the needs of every workload. Call this after the services have been added. */
 export function addPodNeeds(compilation: Compilation): void {
@@ -45,7 +45,7 @@ function servesItself({ groups, instances }: Compilation, group: number): boolea
     (groups[each].workload?.startNeeds ?? []).flatMap(({ index, isForServing }) =>
       isForServing ? instances[index].group : [],
     );
-  return [...reach(agents(group), agents)].includes(group);
+  return [...reachableFrom(agents(group), agents)].includes(group);
 }
 
 function change({ groups }: Compilation, group: number, keys: Partial<Workload>): void {

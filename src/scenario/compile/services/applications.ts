@@ -1,7 +1,7 @@
 /** Adds assumed calls from each entry point to the other services of its application. */
 import type { Service } from "../../../model/services.ts";
 import { grouped } from "../../../text/format/grouped.ts";
-import { reach } from "../reach.ts";
+import { reachableFrom } from "../reach.ts";
 
 /** The maximum number of assumed calls for one entry point. An import uses the same limit. */
 const ASSUMED_MAX = 100;
@@ -20,7 +20,7 @@ export function withAssumedCalls(
     ...terms.flatMap(({ parts }) => parts.flatMap(({ kind, index }) => (kind === "service" ? index : []))),
   ]);
   const entries = [...services.keys()].filter((index) => services[index].role === "entry");
-  const required = reach(entries, (index) => stated[index]);
+  const required = reachableFrom(entries, (index) => stated[index]);
   const memberships = applications.flatMap((names = [], index) =>
     required.has(index) ? [] : names.map((name) => ({ name, index })),
   );

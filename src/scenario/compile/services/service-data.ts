@@ -31,14 +31,14 @@ const NO_FAILOVER: Failover = {
 };
 
 /** Looks up the components that `name` refers to within one service's definition. */
-export type PartsNamed = (name: Name, kinds: readonly PartKind[], kindsText: string) => readonly Part[];
+export type ComponentLookup = (name: Name, kinds: readonly PartKind[], kindsText: string) => readonly Part[];
 
 /** Returns the primary of the service `key`, followed by its standbys. */
 export function primaryAndStandbysOf(
   compilation: Compilation,
   key: string,
   { primary = [], standbys = [], failover }: ServiceSpec,
-  partsNamed: PartsNamed,
+  partsNamed: ComponentLookup,
 ): Part[] {
   const groups = [...primary, ...standbys].map((name) =>
     partsNamed(name, ["service", "instance", "host"], "instance group, host or service"),
@@ -70,7 +70,7 @@ export function compileData(
   service: number,
   spec: ServiceSpec,
   { members, terms }: { readonly members: readonly Part[]; readonly terms: readonly Term[] },
-  partsNamed: PartsNamed,
+  partsNamed: ComponentLookup,
 ): ServiceData | undefined {
   const { stores, groups, instances } = compilation;
   const lags = ({ kind, index }: Part): boolean => {
@@ -89,7 +89,11 @@ export function compileData(
   };
 }
 
-function failoverOf(compilation: Compilation, { failover }: ServiceSpec, partsNamed: PartsNamed): Failover {
+function failoverOf(
+  compilation: Compilation,
+  { failover }: ServiceSpec,
+  partsNamed: ComponentLookup,
+): Failover {
   if (failover === undefined) return NO_FAILOVER;
   const {
     takes,

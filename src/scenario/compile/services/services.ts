@@ -11,11 +11,11 @@ import { expandedServiceNames } from "../groups.ts";
 import { checkDepth } from "../limits.ts";
 import type { Names, PartKind } from "../names.ts";
 import { positionsBy } from "../positions-by.ts";
-import { reach } from "../reach.ts";
+import { reachableFrom } from "../reach.ts";
 import { withAssumedCalls } from "./applications.ts";
 import { callsOf, isAllOfServicesTerm, withCalls } from "./calls.ts";
 import { compileObjectives } from "./objectives.ts";
-import { compileData, type PartsNamed, primaryAndStandbysOf, withManagerNeeds } from "./service-data.ts";
+import { type ComponentLookup, compileData, primaryAndStandbysOf, withManagerNeeds } from "./service-data.ts";
 
 /** One of the services that a scenario entry creates. An entry with a `count` creates several. */
 interface ExpandedService {
@@ -85,12 +85,14 @@ export function addServices(compilation: Compilation): void {
         "circular dependency: the service needs itself, directly or indirectly",
       );
   });
-  const dependsOn = (service: number, other: number): boolean => [...reach([service], next)].includes(other);
+  const dependsOn = (service: number, other: number): boolean =>
+    [...reachableFrom([service], next)].includes(other);
   for (const [i, data] of compilation.data.entries())
     compilation.data[i] = withManagerNeeds(compilation, data, dependsOn);
   compilation.quorums.push(...quorums);
   const hasData = (service: number): boolean =>
-    withData.size > 0 && [...reach([service], (each) => needed[each])].some((each) => withData.has(each));
+    withData.size > 0 &&
+    [...reachableFrom([service], (each) => needed[each])].some((each) => withData.has(each));
   compilation.services.push(
     ...services.map((service, i): Service => (hasData(i) ? { ...service, hasData: true } : service)),
   );
@@ -158,7 +160,7 @@ function compileService(
     service === current ? [{ need: 1, parts: [{ kind: "quorum", index: i }] }] : [],
   );
   const { needs = [], quorum, primary, count, coldStandby, role } = current.spec;
-  const partsNamed: PartsNamed = ({ name, path }, kinds, kindsText) =>
+  const partsNamed: ComponentLookup = ({ name, path }, kinds, kindsText) =>
     names.parts(
       scopedToService(names, current, { names: [name], path }),
       kinds,

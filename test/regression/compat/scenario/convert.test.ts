@@ -1,7 +1,7 @@
 /** Converting a scenario of 0.1.0 to the current language preserves its model and its comments. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { languageFor } from "../../../../src/cli/input/language.ts";
+import { converterFunctionsFor } from "../../../../src/cli/input/language.ts";
 import { convert } from "../../../../src/compat/scenario/convert.ts";
 import { compile, parseRaw, parseScenario } from "../../../../src/scenario/index.ts";
 
@@ -46,7 +46,7 @@ function convertedOf(text: string): string {
   return convert(
     text,
     parseRaw(text, "shop.yaml").data,
-    languageFor("test/regression/compat/scenario/fixtures/shop.yaml"),
+    converterFunctionsFor("test/regression/compat/scenario/fixtures/shop.yaml"),
   );
 }
 

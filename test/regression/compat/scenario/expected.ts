@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { stringify } from "yaml";
-import { languageFor } from "../../../../src/cli/input/language.ts";
+import { converterFunctionsFor } from "../../../../src/cli/input/language.ts";
 import { convert } from "../../../../src/compat/scenario/convert.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { compile, parseRaw, parseScenario } from "../../../../src/scenario/index.ts";
@@ -83,7 +83,7 @@ function converted(changes: Record<string, unknown>): { lost: string[]; fields: 
   const cached = conversionCache.get(key);
   if (cached !== undefined) return cached;
   const data = applyOverrides(parseRaw(TEXT, FILE).data, changes);
-  const text = convert(stringify(data), data, { ...languageFor(FILE), meaningOf: () => undefined });
+  const text = convert(stringify(data), data, { ...converterFunctionsFor(FILE), meaningOf: () => undefined });
   const lost = /^# Not carried over: (.*)/.exec(text)?.[1].split(", ") ?? [];
   const fields = text.includes("# Needs editing") ? {} : fieldsOf(compile(parseScenario(text, FILE)));
   conversionCache.set(key, { lost, fields });

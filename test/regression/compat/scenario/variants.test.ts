@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { languageFor } from "../../../../src/cli/input/language.ts";
+import { converterFunctionsFor } from "../../../../src/cli/input/language.ts";
 import { convert } from "../../../../src/compat/scenario/convert.ts";
 import { compile, parseRaw, parseScenario } from "../../../../src/scenario/index.ts";
 
@@ -167,7 +167,7 @@ const VARIANTS: Record<string, Variant> = {
   ],
 };
 
-const language = languageFor(FILE);
+const language = converterFunctionsFor(FILE);
 
 function convertedOf(text: string, targetLanguage = language): string {
   return convert(text, parseRaw(text, FILE).data, targetLanguage);

@@ -1,5 +1,8 @@
 /** Test helpers that generate outage logs and run backtests without worker threads. */
-import { type BacktestOptions, testObservation } from "../../../../src/analysis/backtest/backtest.ts";
+import {
+  type BacktestOptions,
+  testLogAgainstSimulation,
+} from "../../../../src/analysis/backtest/backtest.ts";
 import { mapLogToModel } from "../../../../src/analysis/backtest/observation.ts";
 import { backtestSetupOf } from "../../../../src/analysis/backtest/replications.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
@@ -77,7 +80,7 @@ export function runBacktest(
   const replications = Array.from({ length: overrides.histories ?? 200 }, (_, i) => i);
   const histories =
     reused ?? grouped(replications, parameterSampleOf).flatMap(([, batch]) => simulator.run(batch));
-  const result = testObservation(observation, histories);
+  const result = testLogAgainstSimulation(observation, histories);
   const figure = (subject: string, measure: string) => {
     const found = result.subjects
       .find(({ name }) => name === subject)

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { ContingencyRecord } from "../../../../src/analysis/contingency/record.ts";
-import { setsOf } from "../../../../src/analysis/contingency/sets.ts";
+import { failureCombinations } from "../../../../src/analysis/contingency/sets.ts";
 import { contingencyModel } from "../../../../src/model/injection/contingency.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { cutSetText, recoveryTimeText } from "../../../../src/report/views/contingency.ts";
@@ -233,7 +233,7 @@ describe("sequential failures", () => {
     const timing = { at: HOUR, apart, duration: 4 * HOUR };
     const prepared = contingencyModel(members, ["hosts"], timing, 3);
     const setup: ContingencySetup = { model: prepared.model, seed: "test", ...timing };
-    const sets = [...setsOf(4, 3, apart > 0)];
+    const sets = [...failureCombinations(4, 3, apart > 0)];
     const run = (order: readonly (readonly number[])[]) => {
       const simulator = new ContingencySimulator(setup);
       const results = order.map((set) => {

@@ -3,15 +3,15 @@ import { describe, expect, it } from "vitest";
 import { groupSets } from "../../../../src/analysis/contingency/groups.ts";
 import {
   countSets,
+  failureCombinations,
   failureSetKey,
   properSubsets,
-  setsOf,
 } from "../../../../src/analysis/contingency/sets.ts";
 import { numbersFrom } from "../../../validation/oracles/contingency.ts";
 
 describe("component sets", () => {
   it("are enumerated completely, once each and in lexicographic order", () => {
-    expect([...setsOf(4, 2, false)]).toEqual([
+    expect([...failureCombinations(4, 2, false)]).toEqual([
       [0, 1],
       [0, 2],
       [0, 3],
@@ -19,7 +19,7 @@ describe("component sets", () => {
       [1, 3],
       [2, 3],
     ]);
-    expect([...setsOf(3, 2, true)]).toEqual([
+    expect([...failureCombinations(3, 2, true)]).toEqual([
       [0, 1],
       [0, 2],
       [1, 0],
@@ -27,17 +27,19 @@ describe("component sets", () => {
       [2, 0],
       [2, 1],
     ]);
-    expect([...setsOf(3, 0, false)]).toEqual([[]]);
-    expect([...setsOf(2, 3, false)]).toEqual([]);
+    expect([...failureCombinations(3, 0, false)]).toEqual([[]]);
+    expect([...failureCombinations(2, 3, false)]).toEqual([]);
   });
 
   it.each([0, 1, 2, 3])("of size %d are as numerous as countSets predicts, and have unique keys", (size) => {
     for (const inSequence of [false, true]) {
       for (let count = 0; count < 9; count++) {
-        expect([...setsOf(count, size, inSequence)]).toHaveLength(countSets(count, size, inSequence));
+        expect([...failureCombinations(count, size, inSequence)]).toHaveLength(
+          countSets(count, size, inSequence),
+        );
       }
     }
-    const sets = [0, 1, 2, 3].flatMap((setSize) => [...setsOf(8, setSize, false)]);
+    const sets = [0, 1, 2, 3].flatMap((setSize) => [...failureCombinations(8, setSize, false)]);
     expect(new Set(sets.map((set) => failureSetKey(set, 8))).size).toBe(sets.length);
   });
 
@@ -50,7 +52,9 @@ describe("component sets", () => {
 /** Returns every set that takes `need` elements from the list `of` of each pick. */
 function expanded(picks: readonly { need: number; of: readonly number[] }[]): string[] {
   const choices = picks.map(({ need, of }) =>
-    [...setsOf(of.length, need, false)].map((positions) => positions.map((position) => of[position])),
+    [...failureCombinations(of.length, need, false)].map((positions) =>
+      positions.map((position) => of[position]),
+    ),
   );
   return choices
     .reduce<number[][]>(
@@ -70,7 +74,7 @@ describe("groups of sets", () => {
       // tenth of these decisions are flipped.
       const kinds = Array.from({ length: 8 }, () => Math.floor(next() * 3));
       const chosen = new Map<string, boolean>();
-      const sets = [...setsOf(8, size, false)].filter((set) => {
+      const sets = [...failureCombinations(8, size, false)].filter((set) => {
         const kind = set
           .map((part) => kinds[part])
           .sort()

@@ -3,7 +3,7 @@
  * sites in which nothing is restarted.
  */
 import { describe, expect, test } from "vitest";
-import { setsOf } from "../../../../src/analysis/contingency/sets.ts";
+import { failureCombinations } from "../../../../src/analysis/contingency/sets.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { randomSite, scenarioOf, servicesDown } from "../../../validation/oracles/contingency.ts";
 import { analyse, namesOf, setsIn } from "../analyse.ts";
@@ -15,7 +15,7 @@ const MINUTE = 60;
 function minimalCutSets(site: ReturnType<typeof randomSite>, parts: readonly string[], size: number) {
   const losing: { service: string; set: Set<string> }[] = [];
   for (let setSize = 0; setSize <= size; setSize++) {
-    for (const numbers of setsOf(parts.length, setSize, false)) {
+    for (const numbers of failureCombinations(parts.length, setSize, false)) {
       const set = new Set(numbers.map((number) => parts[number]));
       for (const service of servicesDown(site, set)) {
         const hasCutSubset = losing.some(

@@ -1,8 +1,8 @@
 /** A contingency analysis of a site whose placement is drawn. */
 import { expect, test } from "vitest";
 import { equivalenceClasses } from "../../../../src/analysis/contingency/equivalent-hosts.ts";
-import { PooledSets, placementsBySize } from "../../../../src/analysis/contingency/placements.ts";
-import { setsOf } from "../../../../src/analysis/contingency/sets.ts";
+import { PooledFailureSets, placementsBySize } from "../../../../src/analysis/contingency/placements.ts";
+import { failureCombinations } from "../../../../src/analysis/contingency/sets.ts";
 import { contingencyModel } from "../../../../src/model/injection/contingency.ts";
 import { ContingencySimulator, LOST } from "../../../../workers/contingency-task.ts";
 import { modelOf, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";
@@ -19,8 +19,8 @@ function site(members: object = {}) {
 
 test("every pair of six equal hosts loses a quorum of three in 3 of 15 placements", () => {
   const { model } = contingencyModel(site(), ["hosts"], TIMES, 2);
-  const pooled = new PooledSets(equivalenceClasses(model), 1, false);
-  const sets = Int32Array.from([...setsOf(6, 2, false)].flat());
+  const pooled = new PooledFailureSets(equivalenceClasses(model), 1, false);
+  const sets = Int32Array.from([...failureCombinations(6, 2, false)].flat());
   pooled.add(
     new ContingencySimulator({ model, seed: "test", ...TIMES }).run({ size: 2, sets, placements: 3 }),
   );

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import {
-  analyze,
+  chooseRecommendedFit,
   distributionOf,
   FAILURES_TO_COMPARE,
-  verdictOn,
+  fitAndRecommend,
 } from "../../../../src/analysis/fit/analysis.ts";
 import { durationText, fragmentLines, scenarioDistribution } from "../../../../src/analysis/fit/fragment.ts";
 import type { ObservedTimes } from "../../../../src/analysis/fit/observed.ts";
@@ -72,7 +72,7 @@ describe("the scenario snippet", () => {
     ["lognormal", lognormal(2000 * HOUR, 0.001)],
     ["gamma", gamma(3, 500 * HOUR)],
   ])("compiles to the fitted distribution, to four digits: %s %#", (name, truth) => {
-    const { fits } = analyze(drawn(truth, 100), OPTIONS);
+    const { fits } = fitAndRecommend(drawn(truth, 100), OPTIONS);
     const fit = fits.find(({ family }) => family.name === name);
     const snippet = fit && scenarioDistribution(fit);
     if (fit === undefined || snippet === undefined) throw new Error("no fit");
@@ -88,9 +88,9 @@ describe("the scenario snippet", () => {
   });
 
   test("contains the values to paste, and a comment where no value can be estimated", () => {
-    const lifetimes = analyze(drawn(weibull(0.7, 2000 * HOUR), 100), OPTIONS);
-    const none = analyze(observed([], [HOUR], "repair"), OPTIONS);
-    const same = analyze(observed([5 * HOUR, 5 * HOUR], [], "repair"), OPTIONS);
+    const lifetimes = fitAndRecommend(drawn(weibull(0.7, 2000 * HOUR), 100), OPTIONS);
+    const none = fitAndRecommend(observed([], [HOUR], "repair"), OPTIONS);
+    const same = fitAndRecommend(observed([5 * HOUR, 5 * HOUR], [], "repair"), OPTIONS);
     expect(fragmentLines([lifetimes, none])).toEqual([
       expect.stringMatching(
         /^lifetime: \{(weibull|gamma): \{shape: [\d.]+, mean: \{unknown: [\d.]+d\.\.[\d.]+d\}\}\}$/,
@@ -120,7 +120,7 @@ describe("the verdict", () => {
       ["weibull", weibull(0.6, HOUR)],
       ["lognormal", lognormal(HOUR, 1.2)],
     ] as const) {
-      const analysis = analyze(drawn(truth, 400, exponential(4 * HOUR)), OPTIONS);
+      const analysis = fitAndRecommend(drawn(truth, 400, exponential(4 * HOUR)), OPTIONS);
       expect(analysis.verdict).toMatchObject({ kind: "fits", take: { family: { name } } });
       expect(verdictText(analysis)).toMatch(/fits best: it has the lowest AIC and passes/);
     }
@@ -128,13 +128,13 @@ describe("the verdict", () => {
 
   test("picks the first family that fits unless its AIC is far behind, and lists equally good ones", () => {
     const data = lifetimesOf(Array.from({ length: 20 }, (_, i) => 1 + i));
-    const { fits } = analyze(observed([...data.ended]), OPTIONS);
+    const { fits } = fitAndRecommend(observed([...data.ended]), OPTIONS);
     /**
      * Returns the verdict for the fitted families in order, given each family's AIC difference from the first
      * and its p-value.
      */
     const verdict = (...scores: [behind: number, p: number][]) =>
-      verdictOn(
+      chooseRecommendedFit(
         data,
         scores.map(([behind, p], i) => ({
           ...fits[i],
@@ -167,45 +167,45 @@ describe("the verdict", () => {
   test("reports that no family fits a mixture of short and long durations", () => {
     const quick = drawn(lognormal(60, 0.3), 100).ended;
     const slow = drawn(lognormal(100 * HOUR, 0.3), 100).ended;
-    const analysis = analyze(observed([...quick, ...slow]), OPTIONS);
+    const analysis = fitAndRecommend(observed([...quick, ...slow]), OPTIONS);
     expect(analysis.verdict.kind).toBe("none-fits");
     expect(fragmentLines([analysis])[0]).toMatch(/^# Poor fit/);
   });
 
   test("falls back to the exponential when there are too few failures to rank families", () => {
-    const analysis = analyze(observed([1, 2, 3, 5, 8, 13, 21, 34, 55].map((h) => h * HOUR)), OPTIONS);
+    const analysis = fitAndRecommend(observed([1, 2, 3, 5, 8, 13, 21, 34, 55].map((h) => h * HOUR)), OPTIONS);
     expect(analysis.verdict).toMatchObject({ kind: "too-few", take: { family: { name: "exponential" } } });
     expect(verdictText(analysis)).toContain(`at least ${FAILURES_TO_COMPARE} failures, but the data have 9`);
   });
 
   test("gives a one-sided bound on the mean, total time / 3.0, when all observations are censored", () => {
-    const analysis = analyze(observed([], [10 * HOUR, 20 * HOUR]), OPTIONS);
+    const analysis = fitAndRecommend(observed([], [10 * HOUR, 20 * HOUR]), OPTIONS);
     expect(analysis.verdict.kind).toBe("nothing-ended");
     expect(analysis.meanBound?.lower).toBeCloseTo((30 * HOUR) / -Math.log(0.05), 6);
     expect(verdictText(analysis)).toMatch(/mean is above 10 h 1 min/);
   });
 
   test("handles a single failure, equal durations and durations that are all 0", () => {
-    expect(analyze(observed([HOUR]), OPTIONS).verdict.kind).toBe("too-few");
-    expect(analyze(observed([HOUR, HOUR, HOUR]), OPTIONS).verdict).toEqual({
+    expect(fitAndRecommend(observed([HOUR]), OPTIONS).verdict.kind).toBe("too-few");
+    expect(fitAndRecommend(observed([HOUR, HOUR, HOUR]), OPTIONS).verdict).toEqual({
       kind: "all-equal",
       value: HOUR,
     });
     // A longer censored observation makes a fit possible even if all complete durations are equal.
-    expect(analyze(observed([HOUR, HOUR, HOUR], [2 * HOUR]), OPTIONS).fits.length).toBe(4);
-    expect(analyze(observed([0, 0]), OPTIONS).verdict).toEqual({ kind: "all-equal", value: 0 });
-    expect(fragmentLines([analyze(observed([0, 0]), OPTIONS)])[0]).toMatch(/^#/);
+    expect(fitAndRecommend(observed([HOUR, HOUR, HOUR], [2 * HOUR]), OPTIONS).fits.length).toBe(4);
+    expect(fitAndRecommend(observed([0, 0]), OPTIONS).verdict).toEqual({ kind: "all-equal", value: 0 });
+    expect(fragmentLines([fitAndRecommend(observed([0, 0]), OPTIONS)])[0]).toMatch(/^#/);
   });
 
   test("replaces a duration of 0 with half the shortest other duration, and adds a note", () => {
-    const { data, notes } = analyze(observed([0, 4, 6]), OPTIONS);
+    const { data, notes } = fitAndRecommend(observed([0, 4, 6]), OPTIONS);
     expect([...(data?.ended ?? [])]).toEqual([2, 4, 6]);
     expect(notes.join()).toMatch(/The duration is 0 for 1 of 3 failures/);
   });
 
   test("notes when durations are rounded to a few distinct values", () => {
     const rounded = Array.from({ length: 30 }, (_, i) => (1 + (i % 5)) * HOUR);
-    expect(analyze(observed(rounded), OPTIONS).notes.join()).toMatch(
+    expect(fitAndRecommend(observed(rounded), OPTIONS).notes.join()).toMatch(
       /30 failures have only 5 distinct durations/,
     );
   });
@@ -213,7 +213,8 @@ describe("the verdict", () => {
 
 test("gives the same p-values for the same seed, and different ones for another seed", () => {
   const data = drawn(weibull(1, HOUR), 40);
-  const p = (seed: string) => analyze(data, { ...OPTIONS, seed }).fits.map(({ goodness }) => goodness.p);
+  const p = (seed: string) =>
+    fitAndRecommend(data, { ...OPTIONS, seed }).fits.map(({ goodness }) => goodness.p);
   expect(p("1")).toEqual(p("1"));
   expect(p("1")).not.toEqual(p("2"));
 });
@@ -229,7 +230,7 @@ describe("a fit to five years of data", () => {
       unit: "h",
       words: { ended: ["failure", "failures"], censored: "still running" },
     };
-    const analysis = analyze(observed, { confidence: 0.95, seed: "1", simulations: 19 });
+    const analysis = fitAndRecommend(observed, { confidence: 0.95, seed: "1", simulations: 19 });
     return { analysis, lines: fragmentLines([analysis]).filter((line) => !line.startsWith("#")) };
   };
 

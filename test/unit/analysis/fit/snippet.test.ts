@@ -1,6 +1,6 @@
 /** `quorate validate` accepts the YAML that `quorate fit` prints, whatever the conclusion of the fit. */
 import { expect, test } from "vitest";
-import { analyze } from "../../../../src/analysis/fit/analysis.ts";
+import { fitAndRecommend } from "../../../../src/analysis/fit/analysis.ts";
 import { readDurations } from "../../../../src/analysis/fit/durations.ts";
 import { renderTerminal } from "../../../../src/report/document/terminal.ts";
 import { appearanceOf } from "../../../../src/report/terminal/appearance.ts";
@@ -31,7 +31,7 @@ const CASES: readonly [ended: number[], censored: number[], start: RegExp][] = [
 function printedSnippet(column: string, ended: readonly number[], censored: readonly number[]): string {
   const rows = [...ended.map((days) => `${days},0`), ...censored.map((days) => `${days},1`)];
   const reading = readDurations(`${column},censored\n${rows.join("\n")}`, {}, "d");
-  const analyses = reading.observed.map((observed) => analyze(observed, OPTIONS));
+  const analyses = reading.observed.map((observed) => fitAndRecommend(observed, OPTIONS));
   const style = appearanceOf({ isTTY: false, columns: 80 });
   const view = fitView(reading, analyses, { ...OPTIONS, file: "log.csv", fragment: undefined, width: 80 });
   const output = renderTerminal(view, style);

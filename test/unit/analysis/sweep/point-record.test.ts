@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { GROUPS, PointRecord } from "../../../../src/analysis/sweep/point-record.ts";
+import { PointRecord, REPLICATION_GROUPS } from "../../../../src/analysis/sweep/point-record.ts";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import { runTask } from "../../../../workers/task.ts";
@@ -61,7 +61,9 @@ test.each([true, false])(
 test("group means average the replications with the same number modulo GROUPS, whatever the batch sizes", () => {
   const [whole, batched] = [resultOf(true, [100]), resultOf(true, [7, 1, 50, 42])];
   expect(batched).toEqual(whole);
-  expect([...whole.groupCounts]).toEqual(Array.from({ length: GROUPS }, (_, g) => (g < 10 ? 4 : 3)));
+  expect([...whole.groupCounts]).toEqual(
+    Array.from({ length: REPLICATION_GROUPS }, (_, g) => (g < 10 ? 4 : 3)),
+  );
   const groupOutages = [12, 42, 72].map((r) => outagesOf(r, true).filter(({ service }) => service === 0));
   const sum = groupOutages.flat().reduce((total, { duration }) => total + duration, 0);
   expect(whole.services[1].groupMeans[12]).toBeCloseTo(sum / 3, 6);

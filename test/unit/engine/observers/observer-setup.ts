@@ -1,13 +1,13 @@
 /** Builds the incident and attribution observers for tests, wired together as `Observers` does it. */
 
 import { OutageAttribution } from "../../../../src/engine/attribution/outage-attribution.ts";
-import { PartTimes } from "../../../../src/engine/attribution/part-times.ts";
+import { ComponentFailedTimes } from "../../../../src/engine/attribution/part-times.ts";
 import { Reasons } from "../../../../src/engine/attribution/reasons.ts";
 import type { Context } from "../../../../src/engine/mechanisms/context.ts";
 import { Incidents } from "../../../../src/engine/observers/incidents.ts";
 
 export function incidentsOf(context: Context) {
-  const partTimes = new PartTimes(context);
+  const partTimes = new ComponentFailedTimes(context);
   return { partTimes, incidents: new Incidents(context, partTimes) };
 }
 

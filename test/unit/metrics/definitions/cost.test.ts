@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import {
+  type CostAndNines,
   type CostPerNine,
   costPerNine,
   costsPerNine,
-  type Priced,
 } from "../../../../src/analysis/compare/cost-per-nine.ts";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { costTotals } from "../../../../src/metrics/definitions/cost.ts";
@@ -125,12 +125,12 @@ test("the metrics table has fixed costs without an interval, and the cost of dow
 });
 
 describe("cost per nine gained", () => {
-  const priced = (cost: number, estimate: number, lower: number, upper: number): Priced => ({
+  const priced = (cost: number, estimate: number, lower: number, upper: number): CostAndNines => ({
     cost,
     nines: { estimate, lower, upper, confidence: 0.95, observations: 100, method: "" },
   });
   const cheap = priced(100, 3, 2.9, 3.2);
-  const kindOf = (scenario: Priced) => costPerNine(scenario, cheap).kind;
+  const kindOf = (scenario: CostAndNines) => costPerNine(scenario, cheap).kind;
 
   test("is the difference in cost divided by the difference in nines, with bounds", () => {
     const result = costPerNine(priced(400, 4, 3.8, 4.1), cheap) as CostPerNine & { kind: "more" };

@@ -5,7 +5,7 @@ import { compareVariants } from "../../../../src/analysis/compare/comparison.ts"
 import { renderTerminal } from "../../../../src/report/document/terminal.ts";
 import { conclusionsOfRuns } from "../../../../src/report/views/compare/conclusion.ts";
 import { headline } from "../../../../src/report/views/compare/headline.ts";
-import { severalOutput } from "../../../../src/report/views/compare/output.ts";
+import { severalRunsOutput } from "../../../../src/report/views/compare/output.ts";
 import type { FinishedRun } from "../../../../src/runner/active-run.ts";
 import { compile, parseVariants } from "../../../../src/scenario/index.ts";
 import { NO_UNCERTAINTY } from "../../../../src/statistics/uncertainty/parameter-uncertainty.ts";
@@ -22,7 +22,7 @@ export async function compared(folder: string, scenario: string, replications: n
   const runs = finished.map(({ result }) => result);
   const title = headline({ runs, differences });
   const printable = runs.map((result) => ({ result, folder, replaced: false }));
-  const document = severalOutput(
+  const document = severalRunsOutput(
     { title, finished: printable, differences, notRun: [], folder: "out" },
     [],
     {},

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { impliedDateOrder, parseTime } from "../../../../src/scenario/logs/times.ts";
-import { momentOf, zoneCalled } from "../../../../src/scenario/logs/zones.ts";
+import { zoneCalled, zonedTimeToEpoch } from "../../../../src/scenario/logs/zones.ts";
 
 const at = (iso: string) => Date.parse(iso) / 1000;
 
@@ -70,7 +70,11 @@ test.each([
 
 describe("the time zone of a log", () => {
   const inZone = (name: string, wall: string, notBefore?: number) =>
-    momentOf({ seconds: at(`${wall}Z`), hasZone: false }, zoneCalled(name) ?? (() => Number.NaN), notBefore);
+    zonedTimeToEpoch(
+      { seconds: at(`${wall}Z`), hasZone: false },
+      zoneCalled(name) ?? (() => Number.NaN),
+      notBefore,
+    );
 
   test.each([
     ["CET", "2026-01-10T12:00", "2026-01-10T11:00Z"],

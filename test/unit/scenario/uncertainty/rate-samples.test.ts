@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { quantileLevelsOf } from "../../../../src/model/uncertainty/uncertain-parameters.ts";
-import { compile, compileFixed } from "../../../../src/scenario/compile/compile.ts";
+import { compile, compileAtChosenValues } from "../../../../src/scenario/compile/compile.ts";
 import { parseScenario } from "../../../../src/scenario/load/files.ts";
 import { readScenario } from "../../../../src/scenario/load/load.ts";
 import { sampledLifetimes } from "../../../../src/scenario/uncertainty/rate-samples.ts";
@@ -19,7 +19,7 @@ test.each(["mtbf: {unknown: 2y..9y}", "afr: {unknown: 2%..60%}", "fit: {unknown:
   (rate) => {
     const model = modelWith(`{f: {${rate}, repair: 1h}}`);
     for (const sample of [0, 7, 99]) {
-      const { processes } = compileFixed(
+      const { processes } = compileAtChosenValues(
         readScenario(model.unknowns.written, { levelOf: (input) => quantileLevelsOf("s", input)[sample] }),
       );
       const ratios = sampledLifetimes(model, "s", 2 * sample).map(({ a }, i) => a / processes[i].lifetime.a);

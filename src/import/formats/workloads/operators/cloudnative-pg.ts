@@ -10,32 +10,40 @@ import {
   CLAIM,
   flag,
   METADATA,
-  maybe,
+  missingOrNull,
   NODE_AFFINITY,
+  optionalCount,
   POD_AFFINITY,
   POD_SPEC,
   text,
-  whole,
 } from "../schemas.ts";
 import { databaseDefinition, type Operator, podAntiAffinityOver } from "./operator.ts";
 
 const HIBERNATION = "cnpg.io/hibernation";
 
 const CLUSTER = z.object({
-  metadata: METADATA.extend({ annotations: maybe(z.object({ [HIBERNATION]: z.unknown().optional() })) }),
+  metadata: METADATA.extend({
+    annotations: missingOrNull(z.object({ [HIBERNATION]: z.unknown().optional() })),
+  }),
   spec: POD_SPEC.pick({ resources: true, priorityClassName: true, topologySpreadConstraints: true }).extend({
-    instances: whole,
+    instances: optionalCount,
     enablePDB: flag,
-    minSyncReplicas: whole,
-    maxSyncReplicas: whole,
-    failoverDelay: whole,
-    livenessProbeTimeout: whole,
-    probes: maybe(
-      z.object({ liveness: maybe(z.object({ isolationCheck: maybe(z.object({ enabled: flag })) })) }),
+    minSyncReplicas: optionalCount,
+    maxSyncReplicas: optionalCount,
+    failoverDelay: optionalCount,
+    livenessProbeTimeout: optionalCount,
+    probes: missingOrNull(
+      z.object({
+        liveness: missingOrNull(z.object({ isolationCheck: missingOrNull(z.object({ enabled: flag })) })),
+      }),
     ),
-    postgresql: maybe(z.object({ synchronous: maybe(z.object({ number: whole, dataDurability: text })) })),
-    storage: maybe(z.object({ size: maybe(AMOUNT), storageClass: text, pvcTemplate: CLAIM.shape.spec })),
-    affinity: maybe(
+    postgresql: missingOrNull(
+      z.object({ synchronous: missingOrNull(z.object({ number: optionalCount, dataDurability: text })) }),
+    ),
+    storage: missingOrNull(
+      z.object({ size: missingOrNull(AMOUNT), storageClass: text, pvcTemplate: CLAIM.shape.spec }),
+    ),
+    affinity: missingOrNull(
       POD_SPEC.pick({ nodeSelector: true, tolerations: true }).extend({
         nodeAffinity: NODE_AFFINITY,
         enablePodAntiAffinity: flag,

@@ -4,31 +4,42 @@ import { majority } from "../../../../model/structure/terms.ts";
 import { sumBy } from "../../../../statistics/sum.ts";
 import { optionalList } from "../../kubernetes.ts";
 import { HOSTNAME_LABEL } from "../../kubernetes-selectors.ts";
-import { BUDGET, CLAIM, METADATA, maybe, POD_SPEC, RESOURCES, text, whole } from "../schemas.ts";
+import {
+  BUDGET,
+  CLAIM,
+  METADATA,
+  missingOrNull,
+  optionalCount,
+  POD_SPEC,
+  RESOURCES,
+  text,
+} from "../schemas.ts";
 import { type Operator, podAntiAffinityOver, selectorFor, ZONE_KEY } from "./operator.ts";
 import { replicatedDataNeed } from "./racks.ts";
 
-const ROLES = maybe(z.union([z.array(z.string()), z.string()]));
+const ROLES = missingOrNull(z.union([z.array(z.string()), z.string()]));
 const NODE_SET = z.object({
   name: z.string(),
-  count: whole,
-  config: maybe(
+  count: optionalCount,
+  config: missingOrNull(
     z.object({
       "node.roles": ROLES,
       "node.master": z.unknown().optional(),
       "node.data": z.unknown().optional(),
-      node: maybe(z.object({ roles: ROLES })),
+      node: missingOrNull(z.object({ roles: ROLES })),
     }),
   ),
-  zoneAwareness: maybe(z.object({ topologyKey: text })),
-  podTemplate: maybe(z.object({ spec: maybe(POD_SPEC) })),
+  zoneAwareness: missingOrNull(z.object({ topologyKey: text })),
+  podTemplate: missingOrNull(z.object({ spec: missingOrNull(POD_SPEC) })),
   volumeClaimTemplates: optionalList(CLAIM.pick({ spec: true })),
 });
 const ELASTICSEARCH = z.object({
   metadata: METADATA,
   spec: z.object({
     nodeSets: optionalList(NODE_SET),
-    podDisruptionBudget: maybe(z.object({ metadata: maybe(z.object({})), spec: maybe(BUDGET.shape.spec) })),
+    podDisruptionBudget: missingOrNull(
+      z.object({ metadata: missingOrNull(z.object({})), spec: missingOrNull(BUDGET.shape.spec) }),
+    ),
   }),
 });
 

@@ -1,17 +1,28 @@
 /** Reads the servers of the Keycloak operator, each of which has a database and by default an Ingress. */
 import { z } from "zod";
-import { anyText, flag, METADATA, maybe, POD_SPEC, RESOURCES, text, whole } from "../schemas.ts";
+import {
+  flag,
+  METADATA,
+  missingOrNull,
+  optionalCount,
+  POD_SPEC,
+  RESOURCES,
+  text,
+  textOrEmpty,
+} from "../schemas.ts";
 import type { Operator } from "./operator.ts";
 
 const KEYCLOAK = z.object({
   metadata: METADATA,
   spec: z.object({
-    instances: whole,
+    instances: optionalCount,
     resources: RESOURCES,
-    scheduling: maybe(POD_SPEC),
-    unsupported: maybe(z.object({ podTemplate: maybe(z.object({ spec: maybe(POD_SPEC) })) })),
-    db: maybe(z.object({ url: anyText, host: anyText })),
-    ingress: maybe(z.object({ enabled: flag, className: text })),
+    scheduling: missingOrNull(POD_SPEC),
+    unsupported: missingOrNull(
+      z.object({ podTemplate: missingOrNull(z.object({ spec: missingOrNull(POD_SPEC) })) }),
+    ),
+    db: missingOrNull(z.object({ url: textOrEmpty, host: textOrEmpty })),
+    ingress: missingOrNull(z.object({ enabled: flag, className: text })),
   }),
 });
 

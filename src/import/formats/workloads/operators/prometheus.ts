@@ -1,16 +1,16 @@
 /** Reads the Prometheus and Alertmanager resources of the Prometheus operator. */
 import { z } from "zod";
 import { LENIENT_LABELS } from "../../kubernetes.ts";
-import { CLAIM, METADATA, maybe, POD_SPEC, RESOURCES, whole } from "../schemas.ts";
+import { CLAIM, METADATA, missingOrNull, optionalCount, POD_SPEC, RESOURCES } from "../schemas.ts";
 import type { Operator } from "./operator.ts";
 
 const SERVER = z.object({
   metadata: METADATA,
   spec: POD_SPEC.extend({
-    replicas: whole,
-    shards: maybe(z.int32().min(0).max(1000)),
-    podMetadata: maybe(z.object({ labels: LENIENT_LABELS })),
-    storage: maybe(z.object({ volumeClaimTemplate: maybe(CLAIM.pick({ spec: true })) })),
+    replicas: optionalCount,
+    shards: missingOrNull(z.int32().min(0).max(1000)),
+    podMetadata: missingOrNull(z.object({ labels: LENIENT_LABELS })),
+    storage: missingOrNull(z.object({ volumeClaimTemplate: missingOrNull(CLAIM.pick({ spec: true })) })),
   }),
 });
 

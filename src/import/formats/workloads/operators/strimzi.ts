@@ -3,34 +3,45 @@ import { z } from "zod";
 import { sumBy } from "../../../../statistics/sum.ts";
 import { AMOUNT, optionalList } from "../../kubernetes.ts";
 import { finderByName } from "../objects.ts";
-import { LABELED_METADATA, METADATA, maybe, POD_SPEC, RESOURCES, text, whole } from "../schemas.ts";
+import {
+  LABELED_METADATA,
+  METADATA,
+  missingOrNull,
+  optionalCount,
+  POD_SPEC,
+  RESOURCES,
+  text,
+} from "../schemas.ts";
 import { type OperatedPods, type Operator, selectorFor } from "./operator.ts";
 import { replicatedDataNeed } from "./racks.ts";
 
-const DISK = z.object({ type: text, size: maybe(AMOUNT), class: text });
+const DISK = z.object({ type: text, size: missingOrNull(AMOUNT), class: text });
 const NODES = z.object({
-  replicas: whole,
+  replicas: optionalCount,
   roles: optionalList(z.string()),
   resources: RESOURCES,
-  storage: maybe(DISK.extend({ volumes: optionalList(DISK) })),
-  template: maybe(
-    z.object({ pod: maybe(POD_SPEC), podDisruptionBudget: maybe(z.object({ maxUnavailable: whole })) }),
-  ),
-  rack: maybe(z.object({ topologyKey: text })),
-  config: maybe(
+  storage: missingOrNull(DISK.extend({ volumes: optionalList(DISK) })),
+  template: missingOrNull(
     z.object({
-      "default.replication.factor": maybe(z.coerce.number()),
-      "min.insync.replicas": maybe(z.coerce.number()),
-      "offsets.topic.replication.factor": maybe(z.coerce.number()),
-      "transaction.state.log.replication.factor": maybe(z.coerce.number()),
-      "transaction.state.log.min.isr": maybe(z.coerce.number()),
+      pod: missingOrNull(POD_SPEC),
+      podDisruptionBudget: missingOrNull(z.object({ maxUnavailable: optionalCount })),
+    }),
+  ),
+  rack: missingOrNull(z.object({ topologyKey: text })),
+  config: missingOrNull(
+    z.object({
+      "default.replication.factor": missingOrNull(z.coerce.number()),
+      "min.insync.replicas": missingOrNull(z.coerce.number()),
+      "offsets.topic.replication.factor": missingOrNull(z.coerce.number()),
+      "transaction.state.log.replication.factor": missingOrNull(z.coerce.number()),
+      "transaction.state.log.min.isr": missingOrNull(z.coerce.number()),
     }),
   ),
 });
 const POOL = z.object({ metadata: LABELED_METADATA, spec: NODES });
 const KAFKA = z.object({
   metadata: METADATA,
-  spec: z.object({ kafka: maybe(NODES), zookeeper: maybe(NODES) }),
+  spec: z.object({ kafka: missingOrNull(NODES), zookeeper: missingOrNull(NODES) }),
 });
 
 const [CLUSTER, NAME, CONTROLLER, BROKER] = ["cluster", "name", "controller-role", "broker-role"].map(

@@ -1,27 +1,27 @@
 /** Reads the Patroni clusters of Zalando's Postgres operator, which by default sets no anti-affinity. */
 import { z } from "zod";
 import { AMOUNT } from "../../kubernetes.ts";
-import { flag, METADATA, maybe, NODE_AFFINITY, POD_SPEC, text, whole } from "../schemas.ts";
+import { flag, METADATA, missingOrNull, NODE_AFFINITY, optionalCount, POD_SPEC, text } from "../schemas.ts";
 import { databaseDefinition, type OperatedPods, type Operator } from "./operator.ts";
 
 const PATRONI = z.object({
   synchronous_mode: flag,
   synchronous_mode_strict: flag,
-  synchronous_node_count: whole,
+  synchronous_node_count: optionalCount,
   failsafe_mode: flag,
-  ttl: whole,
-  loop_wait: whole,
-  retry_timeout: whole,
+  ttl: optionalCount,
+  loop_wait: optionalCount,
+  retry_timeout: optionalCount,
 });
 
 const POSTGRESQL = z.object({
   metadata: METADATA,
   spec: POD_SPEC.pick({ resources: true, tolerations: true, topologySpreadConstraints: true }).extend({
-    numberOfInstances: whole,
+    numberOfInstances: optionalCount,
     nodeAffinity: NODE_AFFINITY,
     podPriorityClassName: text,
-    volume: maybe(z.object({ size: maybe(AMOUNT), storageClass: text })),
-    patroni: maybe(PATRONI),
+    volume: missingOrNull(z.object({ size: missingOrNull(AMOUNT), storageClass: text })),
+    patroni: missingOrNull(PATRONI),
   }),
 });
 

@@ -42,7 +42,9 @@ export function hasApplicationBackend(graph: ServiceGraph, { backends }: Propose
  * Returns a predicate for whether `callers` require a service. A service also counts as required if they
  * require all its workloads through other services.
  */
-export function requiredBy(callers: readonly InventoryService[]): (service: InventoryService) => boolean {
+export function requiredServiceTest(
+  callers: readonly InventoryService[],
+): (service: InventoryService) => boolean {
   const reached = new Set([...withCallees(callers)].flatMap(({ members }) => members));
   return ({ members }) => members.every((id) => reached.has(id));
 }
@@ -56,7 +58,7 @@ export function addAssumedCalls(
   entries: readonly ProposedEntry[],
   webhooks: ReadonlySet<InventoryService>,
 ): void {
-  const isReached = requiredBy(entries.map(({ service }) => service));
+  const isReached = requiredServiceTest(entries.map(({ service }) => service));
   const ofTelemetry = new Set(
     graph.backends.services.flatMap((caller) => {
       const isMonitoring = caller.members.length > 0 && isTelemetry(graph.workloadOf(caller));

@@ -5,7 +5,7 @@ import { LENIENT_LABELS, optionalList } from "../../kubernetes.ts";
 import { exactLabelRequirements } from "../../kubernetes-selectors.ts";
 import { CONFIG_MAP } from "../network-schemas.ts";
 import { finderByName, type NamedObject, namespaceOf, type ObjectReader } from "../objects.ts";
-import { anyText, METADATA, maybe, type ObjectIdentity, text } from "../schemas.ts";
+import { METADATA, missingOrNull, type ObjectIdentity, text, textOrEmpty } from "../schemas.ts";
 import { ALL_NAMESPACES, type WorkloadIndex } from "../workload-index.ts";
 import { servicesNamedBy } from "./addresses.ts";
 import type { AuthServer } from "./traefik.ts";
@@ -13,15 +13,17 @@ import type { AuthServer } from "./traefik.ts";
 const GATEWAY = z.object({ metadata: METADATA, spec: z.object({ selector: LENIENT_LABELS }) });
 const RULES = optionalList(
   z.object({
-    route: optionalList(z.object({ destination: z.object({ host: anyText }), weight: maybe(z.number()) })),
-    delegate: maybe(METADATA),
+    route: optionalList(
+      z.object({ destination: z.object({ host: textOrEmpty }), weight: missingOrNull(z.number()) }),
+    ),
+    delegate: missingOrNull(METADATA),
   }),
 );
 const VIRTUAL_SERVICE = z.object({
   metadata: METADATA,
   spec: z.object({
-    gateways: optionalList(anyText),
-    hosts: optionalList(anyText),
+    gateways: optionalList(textOrEmpty),
+    hosts: optionalList(textOrEmpty),
     http: RULES,
     tls: RULES,
     tcp: RULES,
@@ -29,18 +31,18 @@ const VIRTUAL_SERVICE = z.object({
 });
 const POLICY = z.object({
   metadata: METADATA,
-  spec: maybe(
+  spec: missingOrNull(
     z.object({
       action: text,
-      provider: maybe(z.object({ name: anyText })),
-      selector: maybe(z.object({ matchLabels: LENIENT_LABELS })),
+      provider: missingOrNull(z.object({ name: textOrEmpty })),
+      selector: missingOrNull(z.object({ matchLabels: LENIENT_LABELS })),
     }),
   ),
 });
-const SERVER = maybe(z.object({ service: anyText }));
+const SERVER = missingOrNull(z.object({ service: textOrEmpty }));
 const MESH = z.object({
   extensionProviders: optionalList(
-    z.object({ name: anyText, envoyExtAuthzHttp: SERVER, envoyExtAuthzGrpc: SERVER }),
+    z.object({ name: textOrEmpty, envoyExtAuthzHttp: SERVER, envoyExtAuthzGrpc: SERVER }),
   ),
 });
 /** A policy in this namespace applies to all namespaces. */

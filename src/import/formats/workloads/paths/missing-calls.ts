@@ -7,7 +7,7 @@ import { type InventoryService, isEntryPoint, withCallees } from "../../../appli
 import { addNote } from "../../../notes/add.ts";
 import { type NamedObject, noteOn, type WorkloadNotes } from "../objects.ts";
 import { carriesRequests } from "../software.ts";
-import { helmReleaseOf, possibleCallees, requiredBy } from "./assumed-calls.ts";
+import { helmReleaseOf, possibleCallees, requiredServiceTest } from "./assumed-calls.ts";
 import { hasStoreImage } from "./products.ts";
 import { CALLS_MAX, type GraphWorkload, type ServiceGraph } from "./service-graph.ts";
 
@@ -86,7 +86,7 @@ function noteUncalled(graph: ServiceGraph, entries: readonly InventoryService[],
   const isStore = (service: InventoryService): boolean =>
     service.members.length > 0 && !service.role && graph.workloadOf(service).purpose === "store";
   const { services } = graph.backends;
-  const isReached = requiredBy(
+  const isReached = requiredServiceTest(
     entries.length > 0 ? entries : services.flatMap(({ calls }) => [...calls.keys()]),
   );
   const unreached = services.filter((service) => isStore(service) && !isReached(service));
@@ -105,7 +105,7 @@ function noteUncalled(graph: ServiceGraph, entries: readonly InventoryService[],
   );
   const uncalled = new Set<InventoryService>();
   const affects = entries.filter((entry) => {
-    const isRequired = requiredBy([entry]);
+    const isRequired = requiredServiceTest([entry]);
     const others = (nearby.get(entry.namespace) ?? []).filter((service) => !isRequired(service));
     for (const service of others) uncalled.add(service);
     return others.length > 0;

@@ -4,9 +4,9 @@
  */
 import { grouped } from "../../../../text/format/grouped.ts";
 import {
+  type CallEndpoint,
   type InventoryService,
   type ObservedCall,
-  type ObservedParty,
   withCallees,
 } from "../../../applications.ts";
 import type { Manifests } from "../manifests.ts";
@@ -14,7 +14,7 @@ import { type NamedObject, podLabelsOf } from "../objects.ts";
 import type { WorkloadManifest } from "../schemas.ts";
 import { servicesNamedBy } from "./addresses.ts";
 import type { ProposedEntry } from "./entries.ts";
-import { needOf } from "./purposes.ts";
+import { dependencyStrength } from "./purposes.ts";
 import { addCall, type ServiceGraph } from "./service-graph.ts";
 
 /** A Service or a workload, under one of the names by which telemetry can know it. */
@@ -76,7 +76,7 @@ export function addObservedCalls(
       for (const id of from
         .members()
         .filter((member) => !routers.has(member) && !target.members.includes(member))) {
-        const need = needOf(graph.workloads[id], graph.workloadOf(target), { setting: "" });
+        const need = dependencyStrength(graph.workloads[id], graph.workloadOf(target), { setting: "" });
         for (const { service } of servicesOf.get(id) ?? []) {
           const known = service.calls.get(target);
           if (known === undefined && need) addCall(service, target, { source: SOURCE, need });
@@ -117,7 +117,7 @@ function comparable(name: string): string {
  * the first of `indexes` that has a match.
  */
 function matches(
-  { name, namespace }: ObservedParty,
+  { name, namespace }: CallEndpoint,
   indexes: readonly ReadonlyMap<string, KnownParty[]>[],
 ): KnownParty[] {
   const [host, prefix] = name.replace(/:\d+$/, "").split("/").reverse();

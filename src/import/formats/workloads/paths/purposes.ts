@@ -99,7 +99,7 @@ export interface CallEvidence {
 }
 
 /** Returns how much `caller` needs `callee`, or undefined if the evidence shows no dependency. */
-export function needOf(
+export function dependencyStrength(
   caller: ClassifiedWorkload,
   callee: ClassifiedWorkload,
   { setting, isWholesale, isFrontOfTelemetry }: CallEvidence,

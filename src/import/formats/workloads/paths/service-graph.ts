@@ -14,10 +14,10 @@ import { CallFinder, type InferredCalls, type ServiceAddress } from "./calls.ts"
 import { programOf } from "./products.ts";
 import {
   type ClassifiedWorkload,
+  dependencyStrength,
   isGateway,
   isReverseProxy,
   isTelemetry,
-  needOf,
   purposeOf,
 } from "./purposes.ts";
 
@@ -156,7 +156,7 @@ export class ServiceGraph {
             this.unserved.set(service, (this.unserved.get(service) ?? new Set()).add(caller));
         continue;
       }
-      const need = needOf(workload, this.workloadOf(target), {
+      const need = dependencyStrength(workload, this.workloadOf(target), {
         ...evidence,
         isWholesale: evidence.isWholesale && !isReplica,
         isFrontOfTelemetry,

@@ -2,9 +2,9 @@
 import { z } from "zod";
 import { optionalList } from "../../kubernetes.ts";
 import { finderByName, type NamedObject, namespaceOf, type ObjectReader } from "../objects.ts";
-import { anyText, IDENTITY, METADATA, maybe, type ObjectIdentity, text } from "../schemas.ts";
+import { IDENTITY, METADATA, missingOrNull, type ObjectIdentity, text, textOrEmpty } from "../schemas.ts";
 
-const TARGET = z.object({ ...IDENTITY, kind: text, weight: maybe(z.number()) });
+const TARGET = z.object({ ...IDENTITY, kind: text, weight: missingOrNull(z.number()) });
 const TARGETS = optionalList(TARGET);
 const ROUTE = z.object({
   metadata: METADATA,
@@ -12,13 +12,16 @@ const ROUTE = z.object({
 });
 const TRAEFIK_SERVICE = z.object({
   metadata: METADATA,
-  spec: z.object({ weighted: maybe(z.object({ services: TARGETS })), mirroring: maybe(TARGET) }),
+  spec: z.object({
+    weighted: missingOrNull(z.object({ services: TARGETS })),
+    mirroring: missingOrNull(TARGET),
+  }),
 });
 const MIDDLEWARE = z.object({
   metadata: METADATA,
   spec: z.object({
-    forwardAuth: maybe(z.object({ address: anyText })),
-    chain: maybe(z.object({ middlewares: TARGETS })),
+    forwardAuth: missingOrNull(z.object({ address: textOrEmpty })),
+    chain: missingOrNull(z.object({ middlewares: TARGETS })),
   }),
 });
 

@@ -22,7 +22,7 @@ import {
   STARTING,
 } from "../../../../../src/engine/state/phases.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
-import { engineCause } from "../../../../../src/model/parts.ts";
+import { builtInCauseIndex } from "../../../../../src/model/parts.ts";
 import { hostRule, type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
 /**
@@ -164,7 +164,7 @@ describe("a rollout", () => {
     simulation.run(10 * HOUR, () => {
       if (out.length > seen.length) seen.push(simulation.engine.queue.incident);
     });
-    const cause = engineCause(simulation.model, "maintenance");
+    const cause = builtInCauseIndex(simulation.model, "maintenance");
     expect(simulation.recorded.incidents.map(([, why, host]) => [why, host])).toEqual([
       [cause, 0],
       [cause, 1],

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { HOST_DOWN, RUNNING } from "../../../../../src/engine/state/phases.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
-import { engineCause } from "../../../../../src/model/parts.ts";
+import { builtInCauseIndex } from "../../../../../src/model/parts.ts";
 import {
   fewestMovesFromOneHost,
   imbalance,
@@ -92,7 +92,7 @@ describe("DRS", () => {
       [300, "rebalancing"],
       [600, "rebalancing"],
     ]);
-    const cause = engineCause(simulation.model, "rebalancing");
+    const cause = builtInCauseIndex(simulation.model, "rebalancing");
     const cluster = simulation.context.parts.firstCluster;
     expect(simulation.recorded.incidents).toEqual([
       [300, cause, cluster],

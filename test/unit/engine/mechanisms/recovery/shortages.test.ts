@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import {
   RestartShortages,
+  WAIT_REASON_UNKNOWN,
   WAITS_FOR_CAPACITY,
   WAITS_FOR_HOST,
-  WAITS_FOR_OTHER,
 } from "../../../../../src/engine/mechanisms/recovery/shortages.ts";
 import { TinySimulation, tinyModel } from "../tiny-model.ts";
 
@@ -27,10 +27,10 @@ test("a shortage found for one instance applies to all of its kind, until an ins
   shortages.foundNone(0, WAITS_FOR_CAPACITY);
   expect([shortages.cachedShortageOf(1), shortages.cachedShortageOf(2)]).toEqual([
     WAITS_FOR_CAPACITY,
-    WAITS_FOR_OTHER,
+    WAIT_REASON_UNKNOWN,
   ]);
   shortages.left();
-  expect(shortages.cachedShortageOf(1)).toBe(WAITS_FOR_OTHER);
+  expect(shortages.cachedShortageOf(1)).toBe(WAIT_REASON_UNKNOWN);
 });
 
 test.each([
@@ -49,7 +49,7 @@ test.each([
   ],
   [
     "one lacked something else",
-    [WAITS_FOR_CAPACITY, WAITS_FOR_OTHER, WAITS_FOR_CAPACITY],
+    [WAITS_FOR_CAPACITY, WAIT_REASON_UNKNOWN, WAITS_FOR_CAPACITY],
     WAITS_FOR_CAPACITY,
     false,
   ],
