@@ -12,9 +12,9 @@
 # the Longhorn software, after which operators must restart every VM.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99700 % (99.99687 to 99.99713 %)
-#   worker-capacity: available 99.99679 % (99.99666 to 99.99692 %)
-#   management-plane: available 99.9999829 % (99.9999822 to 99.9999837 %)
+#   kubernetes-api: available 99.99696 % (99.99684 to 99.99710 %)
+#   worker-capacity: available 99.99677 % (99.99665 to 99.99691 %)
+#   management-plane: available 99.9999831 % (99.9999825 to 99.9999837 %)
 title: Three-year cost of 20 hosts on SUSE Harvester
 horizon: 3y
 domains:

@@ -10,13 +10,13 @@
 # Result: The platform costs 1,610 kUSD, nearly all of it for staff.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99749 % (99.99738 to 99.99760 %)
-#   worker-capacity: available 99.99120 % (99.99104 to 99.99138 %)
-#   keystone: available 99.9999268 % (99.9999253 to 99.9999283 %)
-#   nova: available 99.9998809 % (99.9998782 to 99.9998836 %)
-#   neutron: available 99.9998809 % (99.9998782 to 99.9998836 %)
-#   cinder: available 99.9998809 % (99.9998782 to 99.9998836 %)
-#   management-plane: available 99.9998809 % (99.9998782 to 99.9998836 %)
+#   kubernetes-api: available 99.99745 % (99.99734 to 99.99755 %)
+#   worker-capacity: available 99.99131 % (99.99114 to 99.99149 %)
+#   keystone: available 99.9999264 % (99.9999255 to 99.9999276 %)
+#   nova: available 99.9998810 % (99.9998779 to 99.9998841 %)
+#   neutron: available 99.9998810 % (99.9998779 to 99.9998841 %)
+#   cinder: available 99.9998810 % (99.9998779 to 99.9998841 %)
+#   management-plane: available 99.9998810 % (99.9998779 to 99.9998841 %)
 title: Three-year cost of 20 hosts on OpenStack
 horizon: 3y
 domains:

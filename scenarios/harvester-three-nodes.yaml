@@ -10,11 +10,11 @@
 # is long enough for etcd to lose its leader.
 #
 # Answer (95 % intervals of quorate run):
-#   production-api: available 99.99997769 % (99.99997732 to 99.99997804 %)
-#   production-workers: available 99.9998225 % (99.9998185 to 99.9998264 %)
-#   staging-api: available 99.999744 % (99.999731 to 99.999756 %)
-#   dev-api: available 99.999746 % (99.999734 to 99.999757 %)
-#   management-plane: available 99.99998918 % (99.99998882 to 99.99998951 %)
+#   production-api: available 99.99997745 % (99.99997714 to 99.99997775 %)
+#   production-workers: available 99.9998243 % (99.9998206 to 99.9998280 %)
+#   staging-api: available 99.999732 % (99.999719 to 99.999743 %)
+#   dev-api: available 99.999746 % (99.999734 to 99.999756 %)
+#   management-plane: available 99.99998903 % (99.99998872 to 99.99998931 %)
 title: Harvester on three 64 GB servers
 people:
   engineers: {}

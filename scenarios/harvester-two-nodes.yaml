@@ -14,11 +14,11 @@
 # operators move VMs back after each failure and patch.
 #
 # Answer (95 % intervals of quorate run):
-#   production-api: available 99.99703 % (99.99688 to 99.99717 %)
-#   production-workers: available 99.9882 % (99.9877 to 99.9888 %)
-#   staging-api: available 99.9877 % (99.9871 to 99.9882 %)
-#   dev-api: available 99.98874 % (99.98824 to 99.98923 %)
-#   management-plane: available 99.96224 % (99.96201 to 99.96247 %)
+#   production-api: available 99.99698 % (99.99685 to 99.99711 %)
+#   production-workers: available 99.98840 % (99.98792 to 99.98887 %)
+#   staging-api: available 99.98797 % (99.98750 to 99.98843 %)
+#   dev-api: available 99.98867 % (99.98823 to 99.98911 %)
+#   management-plane: available 99.96233 % (99.96211 to 99.96255 %)
 title: Harvester on two servers, a known design mistake
 people:
   engineers: {}

@@ -11,12 +11,12 @@
 # affected. Evacuations are delayed only if a compute host fails during a controller outage, which is rare.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99999889 % (99.99999814 to 99.99999904 %)
-#   worker-capacity: available 99.9999996 % (99.9999985 to 99.9999998 %)
-#   every-worker: available 99.99628 % (99.99622 to 99.99634 %)
-#   keystone: available 99.97495 % (99.97479 to 99.97512 %)
-#   nova: available 99.97495 % (99.97479 to 99.97512 %)
-#   management-plane: available 99.97495 % (99.97479 to 99.97512 %)
+#   kubernetes-api: available 99.99999893 % (99.99999874 to 99.99999913 %)
+#   worker-capacity: available, no outage seen (99.9964 to 100.0000 %)
+#   every-worker: available 99.99662 % (99.99639 to 99.99683 %)
+#   keystone: available 99.9751 % (99.9724 to 99.9786 %)
+#   nova: available 99.9751 % (99.9724 to 99.9786 %)
+#   management-plane: available 99.9751 % (99.9724 to 99.9786 %)
 title: Keystone without high availability
 people:
   engineers: {count: 2}

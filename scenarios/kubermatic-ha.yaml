@@ -17,9 +17,9 @@
 # downtime of `all-vms`.
 #
 # Answer (95 % intervals of quorate run):
-#   half-the-vms: available 99.99602 % (99.99581 to 99.99620 %)
-#   all-vms: available 99.99430 % (99.99394 to 99.99461 %)
-#   management-plane: available 99.99998563 % (99.99998522 to 99.99998603 %)
+#   half-the-vms: available 99.99602 % (99.99583 to 99.99619 %)
+#   all-vms: available 99.99430 % (99.99398 to 99.99460 %)
+#   management-plane: available 99.99998550 % (99.99998510 to 99.99998589 %)
 title: Kubermatic Virtualization, minimal high-availability installation
 domains:
   rack: {count: 3}

@@ -13,16 +13,16 @@
 # is therefore affected only if a server fails during the outage.
 #
 # Answer (95 % intervals of quorate run):
-#   nova: available 99.9747 % (99.9737 to 99.9760 %)
-#     infrastructure only 99.9998847 % (99.9998807 to 99.9998885 %)
-#   magnum: available 99.9747 % (99.9737 to 99.9760 %)
-#     infrastructure only 99.9998847 % (99.9998807 to 99.9998885 %)
-#   a-etcd: available 99.999266 % (99.999235 to 99.999297 %)
-#   b-etcd: available 99.999270 % (99.999240 to 99.999300 %)
-#   a-api: available 99.999235 % (99.999202 to 99.999267 %)
-#   b-api: available 99.999129 % (99.999096 to 99.999162 %)
-#   a-workload: available 99.998631 % (99.998581 to 99.998677 %)
-#   all-apis: available 99.999056 % (99.999013 to 99.999097 %)
+#   nova: available 99.97425 % (99.97394 to 99.97456 %)
+#     infrastructure only 99.9998868 % (99.9998828 to 99.9998906 %)
+#   magnum: available 99.97425 % (99.97394 to 99.97456 %)
+#     infrastructure only 99.9998868 % (99.9998828 to 99.9998906 %)
+#   a-etcd: available 99.999271 % (99.999242 to 99.999300 %)
+#   b-etcd: available 99.999274 % (99.999245 to 99.999301 %)
+#   a-api: available 99.999241 % (99.999210 to 99.999271 %)
+#   b-api: available 99.999134 % (99.999104 to 99.999164 %)
+#   a-workload: available 99.998642 % (99.998597 to 99.998685 %)
+#   all-apis: available 99.999064 % (99.999025 to 99.999101 %)
 title: Kubernetes clusters managed by Magnum on OpenStack
 domains:
   rack: {count: 3}

@@ -15,11 +15,11 @@
 # not take Rancher down as long as one of its three pods and two of its three nodes remain.
 #
 # Answer (95 % intervals of quorate run):
-#   harvester-control-plane: available 99.99999016 % (99.99998987 to 99.99999044 %)
-#   rancher-etcd: available 99.9999711 % (99.9999692 to 99.9999723 %)
-#   rancher: available 99.9999711 % (99.9999692 to 99.9999723 %)
-#   guest-api: available 99.9999714 % (99.9999699 to 99.9999723 %)
-#   guest-workload: available 99.999612 % (99.999601 to 99.999623 %)
+#   harvester-control-plane: available 99.999987 % (99.999973 to 99.999993 %)
+#   rancher-etcd: available 99.999969 % (99.999957 to 99.999976 %)
+#   rancher: available 99.999969 % (99.999957 to 99.999976 %)
+#   guest-api: available 99.999970 % (99.999958 to 99.999976 %)
+#   guest-workload: available 99.99944 % (99.99899 to 99.99968 %)
 title: Rancher in VMs on the Harvester cluster that it manages
 domains:
   rack: {count: 3}

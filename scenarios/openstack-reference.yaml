@@ -18,15 +18,15 @@
 # a rack or its switch. The OpenStack control plane is down for only seconds per year.
 #
 # Answer (95 % intervals of quorate run):
-#   small-api: available 99.99852 % (99.99846 to 99.99858 %)
-#   medium-api: available 99.99850 % (99.99843 to 99.99856 %)
-#   large-api: available 99.99814 % (99.99807 to 99.99822 %)
-#   worker-capacity: available 99.99411 % (99.99401 to 99.99421 %)
-#   keystone: available 99.9999250 % (99.9999230 to 99.9999266 %)
-#   nova: available 99.9998806 % (99.9998774 to 99.9998833 %)
-#   neutron: available 99.9998806 % (99.9998774 to 99.9998833 %)
-#   cinder: available 99.9998806 % (99.9998774 to 99.9998833 %)
-#   management-plane: available 99.9998805 % (99.9998773 to 99.9998832 %)
+#   small-api: available 99.99850 % (99.99842 to 99.99857 %)
+#   medium-api: available 99.99841 % (99.99833 to 99.99848 %)
+#   large-api: available 99.99811 % (99.99802 to 99.99819 %)
+#   worker-capacity: available 99.99416 % (99.99404 to 99.99428 %)
+#   keystone: available 99.9999247 % (99.9999229 to 99.9999263 %)
+#   nova: available 99.9998808 % (99.9998779 to 99.9998835 %)
+#   neutron: available 99.9998808 % (99.9998779 to 99.9998835 %)
+#   cinder: available 99.9998808 % (99.9998779 to 99.9998835 %)
+#   management-plane: available 99.9998808 % (99.9998778 to 99.9998834 %)
 title: openCenter reference architecture on OpenStack
 domains:
   feed: {count: 2}

@@ -13,15 +13,15 @@
 # that server for 8 s.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.99599 % (99.99574 to 99.99621 %)
-#   staging-api: available 99.99689 % (99.99674 to 99.99702 %)
-#   prod-api: available 99.99686 % (99.99672 to 99.99699 %)
-#   ml-api: available 99.99688 % (99.99673 to 99.99701 %)
-#   data-api: available 99.99689 % (99.99676 to 99.99702 %)
-#   prod-workers: available 99.99672 % (99.99658 to 99.99685 %)
-#   ml-workers: available 99.99668 % (99.99655 to 99.99681 %)
-#   data-workers: available 99.99665 % (99.99651 to 99.99679 %)
-#   management-plane: available 99.99998325 % (99.99998273 to 99.99998372 %)
+#   dev-api: available 99.99610 % (99.99586 to 99.99630 %)
+#   staging-api: available 99.99688 % (99.99674 to 99.99700 %)
+#   prod-api: available 99.99687 % (99.99673 to 99.99700 %)
+#   ml-api: available 99.99689 % (99.99676 to 99.99701 %)
+#   data-api: available 99.99689 % (99.99676 to 99.99701 %)
+#   prod-workers: available 99.99671 % (99.99657 to 99.99684 %)
+#   ml-workers: available 99.99670 % (99.99657 to 99.99682 %)
+#   data-workers: available 99.99663 % (99.99649 to 99.99676 %)
+#   management-plane: available 99.9999830 % (99.9999824 to 99.9999835 %)
 title: Five clusters on 30 servers with Harvester
 domains:
   feed: {count: 2}

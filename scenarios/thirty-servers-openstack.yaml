@@ -13,19 +13,19 @@
 # is rare, and adds about 30 min of downtime per year.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.99124 % (99.99075 to 99.99168 %)
-#   staging-api: available 99.99710 % (99.99696 to 99.99722 %)
-#   prod-api: available 99.99699 % (99.99685 to 99.99711 %)
-#   ml-api: available 99.99698 % (99.99683 to 99.99711 %)
-#   data-api: available 99.99708 % (99.99697 to 99.99718 %)
-#   prod-workers: available 99.9922 % (99.9915 to 99.9927 %)
-#   ml-workers: available 99.99246 % (99.99228 to 99.99265 %)
-#   data-workers: available 99.99260 % (99.99242 to 99.99276 %)
-#   keystone: available 99.9999255 % (99.9999237 to 99.9999270 %)
-#   nova: available 99.9998817 % (99.9998786 to 99.9998847 %)
-#   neutron: available 99.9998817 % (99.9998786 to 99.9998847 %)
-#   cinder: available 99.9998817 % (99.9998786 to 99.9998847 %)
-#   management-plane: available 99.9998816 % (99.9998785 to 99.9998846 %)
+#   dev-api: available 99.99148 % (99.99107 to 99.99184 %)
+#   staging-api: available 99.99705 % (99.99693 to 99.99717 %)
+#   prod-api: available 99.99710 % (99.99696 to 99.99723 %)
+#   ml-api: available 99.99706 % (99.99693 to 99.99720 %)
+#   data-api: available 99.99719 % (99.99706 to 99.99733 %)
+#   prod-workers: available 99.9922 % (99.9916 to 99.9927 %)
+#   ml-workers: available 99.99255 % (99.99238 to 99.99272 %)
+#   data-workers: available 99.99271 % (99.99255 to 99.99288 %)
+#   keystone: available 99.9999243 % (99.9999214 to 99.9999263 %)
+#   nova: available 99.9998797 % (99.9998757 to 99.9998831 %)
+#   neutron: available 99.9998797 % (99.9998757 to 99.9998831 %)
+#   cinder: available 99.9998797 % (99.9998757 to 99.9998831 %)
+#   management-plane: available 99.9998797 % (99.9998756 to 99.9998831 %)
 title: Five clusters on 30 servers with OpenStack
 domains:
   feed: {count: 2}

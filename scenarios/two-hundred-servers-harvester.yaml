@@ -14,18 +14,18 @@
 # control planes to operate, but the loss of one affects 25 hosts rather than 200.
 #
 # Answer (95 % intervals of quorate run):
-#   h1-management: available 99.9999889 % (99.9999838 to 99.9999920 %)
-#   h2-management: available 99.9999892 % (99.9999863 to 99.9999916 %)
-#   h3-management: available 99.9999879 % (99.9999838 to 99.9999906 %)
-#   h4-management: available 99.9999882 % (99.9999851 to 99.9999911 %)
-#   h5-management: available 99.9999881 % (99.9999854 to 99.9999904 %)
-#   h6-management: available 99.9999888 % (99.9999851 to 99.9999915 %)
-#   h7-management: available 99.9999893 % (99.9999866 to 99.9999916 %)
-#   h8-management: available 99.999988 % (99.999981 to 99.999992 %)
-#   kubernetes-api: available 99.999951 % (99.999939 to 99.999960 %)
-#   every-kubernetes-api: available 99.999702 % (99.999672 to 99.999730 %)
-#   worker-capacity: available 99.99997701 % (99.99997658 to 99.99997748 %)
-#   management-plane: available 99.999919 % (99.999900 to 99.999928 %)
+#   h1-management: available 99.999987 % (99.999958 to 99.999992 %)
+#   h2-management: available 99.999986 % (99.999978 to 99.999991 %)
+#   h3-management: available 99.999990 % (99.999973 to 99.999994 %)
+#   h4-management: available 99.999989 % (99.999974 to 99.999994 %)
+#   h5-management: available 99.9999904 % (99.9999844 to 99.9999934 %)
+#   h6-management: available 99.9999917 % (99.9999859 to 99.9999949 %)
+#   h7-management: available 99.999986 % (99.999961 to 99.999990 %)
+#   h8-management: available 99.9999927 % (99.9999878 to 99.9999955 %)
+#   kubernetes-api: available 99.99995 % (99.99985 to 99.99997 %)
+#   every-kubernetes-api: available 99.99976 % (99.99969 to 99.99980 %)
+#   worker-capacity: available 99.9999766 % (99.9999731 to 99.9999796 %)
+#   management-plane: available 99.999925 % (99.999905 to 99.999938 %)
 title: Two hundred servers on Harvester
 domains:
   feed: {count: 2}

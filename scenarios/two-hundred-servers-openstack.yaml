@@ -11,14 +11,14 @@
 # because two of its members share a rack. The region's control plane is down for seconds per year.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99821 % (99.99792 to 99.99840 %)
-#   every-kubernetes-api: available 99.99550 % (99.99509 to 99.99587 %)
-#   worker-capacity: available 99.99736 % (99.99717 to 99.99753 %)
-#   keystone: available 99.9999288 % (99.9999258 to 99.9999313 %)
-#   nova: available 99.9998852 % (99.9998813 to 99.9998887 %)
-#   neutron: available 99.9998852 % (99.9998813 to 99.9998887 %)
-#   cinder: available 99.9998852 % (99.9998813 to 99.9998887 %)
-#   management-plane: available 99.9998851 % (99.9998812 to 99.9998887 %)
+#   kubernetes-api: available 99.99799 % (99.99772 to 99.99820 %)
+#   every-kubernetes-api: available 99.99288 % (99.99241 to 99.99334 %)
+#   worker-capacity: available 99.99735 % (99.99716 to 99.99750 %)
+#   keystone: available 99.999924 % (99.999885 to 99.999931 %)
+#   nova: available 99.999878 % (99.999856 to 99.999886 %)
+#   neutron: available 99.999878 % (99.999856 to 99.999886 %)
+#   cinder: available 99.999878 % (99.999856 to 99.999886 %)
+#   management-plane: available 99.999878 % (99.999856 to 99.999886 %)
 title: Two hundred servers on OpenStack
 domains:
   feed: {count: 2}

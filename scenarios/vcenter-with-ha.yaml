@@ -12,8 +12,8 @@
 # factor of about 300, compared with no high availability.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.999999038 % (99.999999014 to 99.999999065 %)
-#   worker-capacity: available 99.9999999997 % (99.9999999997 to 99.9999999998 %)
+#   kubernetes-api: available 99.99999908 % (99.99999890 to 99.99999922 %)
+#   worker-capacity: available, no outage seen (90.5 to 100.0 %)
 #   management-plane: available 99.99972 % (99.99952 to 99.99982 %)
 title: vCenter with high availability
 people:

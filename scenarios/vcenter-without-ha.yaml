@@ -11,9 +11,9 @@
 # keep running, but cannot be changed for hours per year.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.999999025 % (99.999998993 to 99.999999061 %)
-#   worker-capacity: available 99.9999999995 % (99.9999999992 to 99.9999999997 %)
-#   management-plane: available 99.9159 % (99.9147 to 99.9170 %)
+#   kubernetes-api: available 99.99999914 % (99.99999887 to 99.99999938 %)
+#   worker-capacity: available 99.9999999999 % (99.9999999993 to 100.0000000000 %)
+#   management-plane: available 99.917 % (99.902 to 99.926 %)
 title: vCenter without high availability
 people:
   engineers: {count: 2}
