@@ -13,7 +13,7 @@ import { structureOf } from "../src/model/structure/structure.ts";
 import { findPath, type PathRequest, type RecordedPath, recordPath } from "./sample-paths.ts";
 import { type TaskFailure, toTaskFailure } from "./task.ts";
 
-/** A task for the model with index `model` in the worker setup. */
+/** An auxiliary simulation task. `model` is an index into the models of the worker setup. */
 export type ClosingTask = { readonly model: number } & (
   | { readonly kind: "placements"; readonly count: number }
   | { readonly kind: "prescan" | "unlucky" }
@@ -34,7 +34,10 @@ export type ClosingValue =
   | RecordedPath
   | undefined;
 
-/** Runs `task` for `model`. `branching` returns the thread's simulation of that model. */
+/**
+ * Runs `task` for `model`, and returns any error as data. `branching` returns the thread's
+ * importance-sampling simulation of that model.
+ */
 export function runClosingTask(
   task: ClosingTask,
   model: Model,

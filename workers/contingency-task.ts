@@ -35,8 +35,8 @@ export interface ContingencyTask {
   readonly size: number;
   readonly sets: Int32Array<ArrayBuffer>;
   /**
-   * The number of initial placements in which each set is tested, one from each replication. The default is
-   * 1.
+   * The number of initial placements in which each set is tested. Placement i is the one that replication i
+   * starts with. The default is 1.
    */
   readonly placements?: number;
 }
@@ -61,7 +61,7 @@ export function countFailureSets(size: number, sets: Int32Array): number {
   return size === 0 ? 1 : sets.length / size;
 }
 
-/** The effects of a batch of sets on every service. */
+/** The effect that each set of failed components in a batch has on each service. */
 export interface ContingencyEffects {
   /**
    * The worst outcome (`UNAFFECTED`, `INTERRUPTED` or `LOST`) in any placement, indexed by set of failed
@@ -83,7 +83,10 @@ export interface ContingencyEffects {
 }
 
 export interface ContingencyBatch extends ContingencyTask, ContingencyEffects {
-  /** The same figures for degraded time instead of downtime. Any such time counts as `INTERRUPTED`. */
+  /**
+   * The same figures for degraded time instead of downtime. A service with any degraded time gets the outcome
+   * `INTERRUPTED`.
+   */
   readonly degraded?: ContingencyEffects;
   readonly events: number;
   /** The wall time that the task took in its thread, in seconds. */
@@ -100,7 +103,7 @@ export class ContingencySimulator {
    */
   readonly #snapshots: SimulationSnapshot[] = [];
   #failed: readonly number[] = [];
-  /** The replication from whose initial placement the snapshots were taken, or -1 before the first. */
+  /** The replication in which the snapshots were taken, or -1 if none has begun yet. */
   #replication = -1;
 
   constructor(setup: ContingencySetup) {

@@ -10,7 +10,10 @@ import { ParameterSampleSimulator } from "./parameter-samples.ts";
 import { type ReplicationTask, runTask, type Simulator, type TaskResult } from "./task.ts";
 
 export interface DesignTask extends ReplicationTask {
-  /** Identifies `model` among all models of the pool. */
+  /**
+   * A number that uniquely identifies `model` within the worker pool, so that a thread can reuse its
+   * simulation.
+   */
   readonly key: number;
   readonly model: Model;
   /**

@@ -25,7 +25,10 @@ export interface RecoverySetup extends DisasterTimes {
 export interface RecoveryReplication {
   /** For each service, whether it was up before the loss. */
   readonly wasUp: readonly boolean[];
-  /** For each disaster and each case that applies to it, the effect on each service. */
+  /**
+   * The outcome for each service, indexed by disaster, then by case (such as `down` or `destroyed`), and then
+   * by service. Cases that do not apply to a disaster have no outcomes.
+   */
   readonly disasters: readonly Partial<Record<DisasterCase, readonly RecoveryOutcome[]>>[];
 }
 

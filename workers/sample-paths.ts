@@ -42,8 +42,8 @@ export interface PathRequest {
   readonly branch: number | undefined;
   readonly plan: BranchPlan | undefined;
   /**
-   * The base model that the run simulated, if the run reweighted it to the failure lifetimes of `model`
-   * instead of simulating `model` directly.
+   * The model that the run actually simulated, if it differs from `model`. The run then reweighted that
+   * simulation to the failure lifetimes of `model`.
    */
   readonly reweighted?: Model;
 }

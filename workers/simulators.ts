@@ -5,8 +5,9 @@ import { type ModelTask, runTask, type TaskResult, type WorkerSetup } from "./ta
 
 /**
  * Returns the task handler of one thread, in Node or in a browser. Each simulation is created on first use
- * and then reused. `Sampler` is required only for models with uncertain parameters. It is passed in because
- * it loads the whole scenario compiler. `branching` receives the simulations for importance sampling.
+ * and then reused. `Sampler` is required only for models with uncertain parameters, and is passed in because
+ * it loads the whole scenario compiler. The handler stores its importance-sampling simulations in
+ * `branching`, indexed by model.
  */
 export function createTaskHandler(
   { models, migrations, overlap = 1 }: WorkerSetup,

@@ -15,8 +15,8 @@ export interface WorkerSetup {
   readonly models: readonly Model[];
   readonly migrations: boolean;
   /**
-   * The number of models whose tasks can be interleaved, which limits how many simulators for uncertain
-   * parameters a thread caches. The default is 1.
+   * The number of models whose tasks can be interleaved. A thread caches at most this many simulators of
+   * models with uncertain parameters. The default is 1.
    */
   readonly overlap?: number;
 }
@@ -86,8 +86,8 @@ export type TaskResult =
   | (TaskFailure & { readonly replication: number });
 
 /**
- * The checkpoints of one design (scenario, variant or sweep point), from which finished replications are read
- * and to which new ones are saved.
+ * The checkpoint store of one design (scenario, variant or sweep point). It reads saved replications and
+ * saves new ones.
  */
 export interface DesignCheckpoints {
   /** Returns the first saved replication at or after `replication`, or Infinity if there is none. */

@@ -24,8 +24,9 @@ const OPTIONS = [
 ] as const satisfies (keyof AdviseOptions)[];
 
 /**
- * Tries a catalog of changes on a scenario, and returns a plan of those that save most downtime. Rejects like
- * `run`, and with a ScenarioError if the scenario has no services, only a script, or the 0.1.0 format.
+ * Tries a catalog of changes on a scenario, and returns a plan with the changes that save the most downtime.
+ * Rejects with the same errors as `run`, and with a ScenarioError if the scenario has no services, has only a
+ * script, or is in the 0.1.0 format.
  */
 export async function advise(scenario: LoadedScenario, options: AdviseOptions = {}): Promise<Advice> {
   checkScenario(scenario);

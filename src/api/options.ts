@@ -9,7 +9,10 @@ import { LoadedScenario } from "./scenario.ts";
 
 type CommonOptions = Pick<RunnerOptions, "seed" | "confidence" | "workers">;
 
-/** Fills in the defaults of the options that every function has. Throws a RangeError for an invalid one. */
+/**
+ * Validates the options that all API functions share, and fills in their defaults. Throws a RangeError for an
+ * invalid option.
+ */
 export function commonOptions(
   options: Partial<CommonOptions>,
 ): CommonOptions & Pick<RunnerOptions, "version"> {

@@ -31,9 +31,10 @@ export interface RunOptions {
   /** "forced" (the default) uses importance sampling of rare failures; "plain" uses plain Monte Carlo. */
   readonly method?: Method;
   /**
-   * The number of replications. By default, the run continues until the downtime of each service with an SLO
-   * (or of every service, if none has one) is within ±5 % or a work limit is reached. The same applies to its
-   * chance of losing data. With `method: "plain"`, the default is 200, or as many as an RTO or RPO needs.
+   * The number of replications. By default, the run continues until it reaches a work limit, or until the
+   * downtime and the chance of data loss are estimated to within ±5 % for each service with an SLO (or for
+   * every service, if none has one). With `method: "plain"`, the default is 200, or as many as an RTO or RPO
+   * needs.
    */
   readonly replications?: number;
   /**
@@ -122,7 +123,10 @@ function checkVariants(variants: readonly LoadedScenario[]): void {
   checkUniqueNames(variants);
 }
 
-/** Throws a RangeError if `keyOf` gives two scenarios' names the same key. */
+/**
+ * Throws a RangeError if two scenarios have the same name. Names are compared after `keyOf` has been applied
+ * to them.
+ */
 export function checkUniqueNames(scenarios: readonly LoadedScenario[], keyOf = (name: string) => name): void {
   const keys = scenarios.map(({ name }) => keyOf(name));
   const duplicate = scenarios.find((_, i) => keys.indexOf(keys[i]) < i);

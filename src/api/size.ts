@@ -28,8 +28,8 @@ const OPTIONS = [
 ] as const satisfies (keyof SizeOptions)[];
 
 /**
- * Finds the smallest design that works on each platform. Rejects like `run`, and with a ScenarioError if the
- * scenario cannot be sized or the price sheet is invalid.
+ * Finds the smallest design that works on each platform. Rejects with the same errors as `run`, and with a
+ * ScenarioError if the scenario cannot be sized or the price sheet is invalid.
  */
 export async function size(scenario: LoadedScenario, options: SizeOptions = {}): Promise<Sizing> {
   checkScenario(scenario);

@@ -26,7 +26,10 @@ export type SweepValue = string | number | boolean | null;
 
 /** The options of `sweep`. A single scenario requires either `set` or `designs`. */
 export interface SweepOptions extends RunOptions {
-  /** The values of each path: a list, or the text after `=` in `--set`, such as "1h..8h". */
+  /**
+   * The values to sweep, keyed by scenario path. Each entry is a list, or a string in the value syntax of
+   * `--set`, such as "1h..8h".
+   */
   readonly set?: Readonly<Record<string, readonly ScenarioValue[] | string>>;
   /**
    * An explicit list of designs, each a map from scenario paths to values. A path that a design omits keeps
@@ -41,7 +44,10 @@ export interface SweepOptions extends RunOptions {
   readonly sobol?: number;
   /** Changes one parameter at a time, and compares with the baseline. */
   readonly oneAtATime?: boolean;
-  /** Selects the best design. `replications` is then the limit per design. */
+  /**
+   * If true, the sweep selects the best design, and `replications` is the maximum number of replications per
+   * design.
+   */
   readonly select?: boolean;
   /** The smallest difference in downtime that matters to `select`, in seconds per year. */
   readonly indifference?: number;

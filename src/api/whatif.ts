@@ -9,13 +9,13 @@ import { readLiveSite } from "../import/live-state/site.ts";
 import { parseUnit } from "../text/units.ts";
 import { UsageError } from "../usage-error.ts";
 
-/** The options that apply to one question and to the table alike. */
+/** The options that `whatif` and `whatifTable` share. */
 export interface WhatIfTableOptions {
-  /** Makes the verdict unknown if a check lacks its input. */
+  /** If true, the verdict is unknown when the exports lack the input data of a check. */
   readonly strict?: boolean;
   /** Accepts interruptions up to this length, in seconds or as a duration such as "60s". */
   readonly tolerate?: number | string;
-  /** Accepts whatever happens to these namespaces, workloads or VMs. `*` stands for any text. */
+  /** The namespaces, workloads or VMs for which any harm is accepted. `*` matches any text. */
   readonly ignore?: readonly string[];
   /** Lets a drain delete pods that have no controller, as `kubectl drain --force` does. */
   readonly force?: boolean;

@@ -31,8 +31,8 @@ interface NamedVm {
 }
 
 /**
- * Returns a predicate that tells whether one of `vms` is a VMware appliance. A doubtful VM counts as an
- * ordinary one, so that a design keeps room for it.
+ * Returns a predicate that tells whether a given VM among `vms` is a VMware appliance. In case of doubt, a VM
+ * counts as an ordinary VM, so that a design keeps capacity for it.
  */
 export function applianceTest(vms: readonly NamedVm[]): (vm: NamedVm) => boolean {
   const meshOf = ({ name }: NamedVm): string => name.replace(MESH_ROLE, "");

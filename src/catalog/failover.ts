@@ -1,4 +1,6 @@
-/** The defaults of a primary with standbys, and of backups. */
+/**
+ * The default settings for failover from a primary to its standbys, for data replication, and for backups.
+ */
 
 import type { FailoverManager, ManagerPolicy } from "../model/service-data.ts";
 import { BACKUP_RESTORE_TIME } from "./platforms/server.ts";
@@ -30,7 +32,7 @@ export const AUTOMATIC_FAILOVER: DefaultTree = {
   lease: sourced("10s..20s", `${PATRONI}: retry_timeout 10 s, plus up to loop_wait 10 s`),
 };
 
-/** The defaults by which each named failover manager differs from the generic one. */
+/** The defaults of each failover manager, where they differ from the generic `AUTOMATIC_FAILOVER`. */
 export const MANAGERS: Readonly<Record<FailoverManager, DefaultTree>> = {
   generic: {},
   patroni: {

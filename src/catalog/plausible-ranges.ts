@@ -44,8 +44,8 @@ export const TIME_GUESSED: PlausibleRange = {
 };
 
 /**
- * The error factors of the two site-wide multipliers: one for all assumed failure rates of a site, and one
- * for all its assumed times. The factors observed across eleven production systems are about 13 and 10,
- * partly because their operators record different things.
+ * The error factors of the two site-wide multipliers, which scale all assumed failure rates and all assumed
+ * times of a site. Across eleven production systems, the observed factors are about 13 for rates and 10 for
+ * times, partly because their operators record different things.
  */
 export const SITE_FACTORS = { rates: 10, times: 5 };

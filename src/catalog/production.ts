@@ -15,7 +15,7 @@ export interface HostOverhead {
 }
 
 export interface DatastoreOverhead extends HostOverhead {
-  /** The share of the raw capacity that may be in use. */
+  /** The maximum fraction of the datastore's raw capacity that may be used. */
   readonly fill: number;
 }
 
@@ -43,7 +43,10 @@ export interface ProductionSetup {
   readonly prefersOwnStorage?: true;
   readonly hasAdmissionControl?: true;
   readonly hypervisor: HostOverhead;
-  /** The distributed datastores, the recommended one first. Each host is assumed to have four data disks. */
+  /**
+   * The overhead of each distributed datastore, keyed by name, with the recommended datastore first. Each
+   * host is assumed to have four data disks.
+   */
   readonly datastores: Readonly<Record<string, DatastoreOverhead>>;
 }
 
@@ -66,7 +69,7 @@ const KUBEVIRT: ProductionSetup = {
   cpuLimit: { ratio: 10, setting: "cpuAllocationRatio" },
   // According to OpenShift's installation guide, a control plane node needs 4 threads and 16 GB.
   compact: { cores: 2, gib: 16 },
-  // OpenShift needs 2 cores and 360 MiB for virtualization. The rest follows the formula of
+  // OpenShift needs 2 cores and 360 MiB for virtualization. The remaining overhead follows the formula in
   // kubelet-auto-sizing.yaml.
   hypervisor: { cores: 2, coreShare: 0.012, gib: 5.7, memoryShare: 0.02 },
   datastores: { ceph: CEPH, longhorn: LONGHORN },
@@ -79,8 +82,8 @@ export const PRODUCTION: Readonly<Record<string, ProductionSetup>> = {
     recovery: "ha",
     rebalancing: "drs",
     hasAdmissionControl: true,
-    // The memory overheads are the minimum for ESXi 8, and the requirement of vSAN OSA with full disk groups.
-    // The other figures are assumed.
+    // The hypervisor's memory is the minimum for ESXi 8, and vSAN's memory is what OSA requires with full
+    // disk groups. The other figures are assumed.
     hypervisor: { cores: 1, gib: 8 },
     datastores: { vsan: { coreShare: 0.1, gib: 32, fill: 0.8 } },
   },

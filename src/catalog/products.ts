@@ -8,9 +8,14 @@
  * space-separated alternatives of a regular expression.
  */
 export interface ProductSpellings {
-  /** Whole words in the name of an image or a workload that runs the product. */
+  /**
+   * Whole words that identify the product as a database, cache or broker in the name of an image or workload.
+   */
   readonly store?: string;
-  /** Whole words in the name of an image or a workload whose replicas vote. */
+  /**
+   * Whole words that identify the product in the name of an image or workload. The field is set only if the
+   * product's replicas form a quorum.
+   */
   readonly quorum?: string;
   /**
    * Substrings of the product's image name. The field is set only if the product depends on no other product.
@@ -35,7 +40,10 @@ export interface ProductSpellings {
    * single primary, or manages the failover of one.
    */
   readonly primary?: string;
-  /** Whole words in a name, if the product is a cache, a broker or a search engine instead of a database. */
+  /**
+   * Whole words that identify the product in a name. The field is set only if the product is a cache, broker
+   * or search engine rather than a database.
+   */
   readonly auxiliary?: string;
 }
 
@@ -139,7 +147,9 @@ const PRODUCTS: Readonly<Record<string, ProductSpellings>> = {
   "monitoring systems": { store: "prometheus victoria-?metrics loki jaeger(tracing)? zipkin" },
 };
 
-/** Returns the source of a regular expression that matches any product in one kind of spelling. */
+/**
+ * Returns the source of a regular expression that matches any product by the spellings in its field `kind`.
+ */
 export function anyProductPattern(kind: keyof ProductSpellings): string {
   const spellings = Object.values(PRODUCTS).flatMap((product) => product[kind]?.split(" ") ?? []);
   return `(?:${spellings.join("|")})`;

@@ -1,7 +1,7 @@
 /**
- * Defines the failures that make a few components recover much later than the rest after a mass outage.
- * Incident reports describe only the bad cases, so they support the repair times, whereas the probabilities
- * are guesses.
+ * Defines the failure modes that make a few components recover much later than the rest after a mass outage.
+ * The repair times come from incident reports. The probabilities are guesses, because such reports describe
+ * only the bad cases.
  */
 import { RATE_GUESSED, TIME_GUESSED } from "./plausible-ranges.ts";
 import { assumed, type DefaultTree, sourced } from "./sourced-default.ts";
@@ -9,10 +9,16 @@ import { assumed, type DefaultTree, sourced } from "./sourced-default.ts";
 /** The name of the default failure mode of a component that does not start when power returns. */
 export const NO_START = "no-start";
 
-/** The value of `when` for the start of a service whose machines have all been off. */
+/**
+ * The value of a failure mode's `when` key that triggers it when a service starts after all its machines were
+ * off.
+ */
 export const COLD_START = "coldStart";
 
-/** The value of `when` for a start of a guest whose disk I/O has timed out. */
+/**
+ * The value of a failure mode's `when` key that triggers it when a guest starts after its disk I/O has timed
+ * out.
+ */
 export const AFTER_DISK_TIMEOUT = "diskTimeout";
 
 /**

@@ -22,8 +22,9 @@ export interface SourcedDefault {
   /** True if the value is an assumption that has no published source. */
   readonly isAssumed?: true;
   /**
-   * The plausible range of a failure rate or repair time. Each default has its own object, which scaled
-   * copies share. Settings with the same object are therefore wrong by the same factor.
+   * The plausible range of a failure rate or repair time. The object's identity matters: each default has its
+   * own, and scaled copies of that default share it. Settings that share the object are assumed to be wrong
+   * by the same factor.
    */
   readonly range?: PlausibleRange;
 }

@@ -25,7 +25,10 @@ export const SOFTWARE_KINDS = [
 ] as const;
 export type SoftwareKind = (typeof SOFTWARE_KINDS)[number];
 
-/** Returns a pattern for any of the space-separated `words`, which may end in a version number. */
+/**
+ * Returns a pattern that matches any of the space-separated `words` as a whole word. Only letters count as
+ * part of a word, so a version number may follow it.
+ */
 function anyOf(words: string): RegExp {
   return new RegExp(`(?<![a-z])(${words.trim().split(/\s+/).join("|")})(?![a-z])`, "i");
 }
@@ -77,8 +80,8 @@ export function isProxy(image: string): boolean {
 }
 
 /**
- * Classifies an image, program or workload by its `name` as a store, a singleton or neither. The later word
- * decides, so `api-db` is a store and `db-api` is not.
+ * Classifies an image, program or workload by its `name` as a store, a singleton or neither. Only the text
+ * after the last word for a client or tool counts, so `api-db` is a store and `db-api` is not.
  */
 export function softwareKindByName(name: string): "store" | "singleton" | undefined {
   const rest = name.split(CLIENT_OR_TOOL).at(-1) as string;

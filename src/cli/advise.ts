@@ -1,4 +1,7 @@
-/** `quorate advise`: tries a catalog of changes on a scenario, and prints those that save most downtime. */
+/**
+ * `quorate advise`: tries a catalog of changes on a scenario, and prints the changes that save the most
+ * downtime.
+ */
 
 import type { Command } from "commander";
 import type { Resolved } from "../scenario/load/load.ts";

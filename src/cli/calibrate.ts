@@ -1,4 +1,4 @@
-/** `quorate calibrate`: writes a scenario whose causes are scaled to an outage log. */
+/** `quorate calibrate`: writes a scenario whose failures are scaled to match an outage log. */
 import { existsSync } from "node:fs";
 import { dirname, relative, resolve, sep } from "node:path";
 import type { Command } from "commander";

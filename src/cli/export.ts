@@ -71,7 +71,10 @@ async function exportRun(run: string, options: ExportArguments): Promise<void> {
   }
 }
 
-/** Leaves out the table `designs` if it would replace designs.csv, a usual input of `sweep --designs`. */
+/**
+ * Returns `tables` without the table `designs` if exporting it would overwrite a designs.csv that is not an
+ * earlier export. Such a file is often the input of `sweep --designs`.
+ */
 function withoutDesignInput(tables: RunTable[], folder: string, format: ExportFormat): RunTable[] {
   const path = join(folder, "designs.csv");
   const kept = tables.filter(({ name }) => name !== "designs");

@@ -1,4 +1,7 @@
-/** `quorate compare --against`: fails a change that makes a scenario worse than at a Git revision. */
+/**
+ * `quorate compare --against`: a check that fails if a scenario has become worse than it was at a Git
+ * revision.
+ */
 
 import { isAbsolute, relative } from "node:path";
 import { expectedChanges } from "../analysis/compare/expected-changes.ts";

@@ -111,8 +111,8 @@ function copyFiles(
 }
 
 /**
- * Returns false if the file at `path` already contains `bytes`. Throws a UsageError if something else is
- * there that must not be replaced.
+ * Returns whether `path` must be written, which is false if it already contains `bytes`. Throws a UsageError
+ * if its folder is missing, if it is not a regular file, or if it has other content and `force` is false.
  */
 function needsWriting(path: string, bytes: Buffer, force: boolean): boolean {
   return withFileErrorContext(path, "written", () => {

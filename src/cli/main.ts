@@ -6,8 +6,8 @@ import { loadBundle } from "../bundle-loader.ts";
 
 const { INVALID_INPUT, runProgram } = loadBundle("program") as typeof import("./program.ts");
 
-// The command keeps working, and keeps its exit code, if the reader of its output goes away, as when `head`
-// exits or the terminal is closed. Any other write error on stdout is reported at exit.
+// If the reader of the output goes away, as when `head` exits or the terminal is closed, the command
+// continues and its exit code is unaffected. Any other write error on stdout is reported at exit.
 let stdoutErrorCode: string | undefined;
 process.stderr.on("error", () => {});
 process.stdout.on("error", ({ code }: NodeJS.ErrnoException) => {

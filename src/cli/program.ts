@@ -11,7 +11,7 @@ import { addAllowFolder } from "./options/scenario.ts";
 import { guardOutput } from "./running/guard-output.ts";
 import { printError } from "./running/print-error.ts";
 
-/** The command modules under their headings, as the help lists them. */
+/** The command modules, grouped under the headings that `--help` shows. */
 const COMMANDS = {
   "Everyday commands:": [
     import("./init.ts"),
@@ -89,7 +89,7 @@ function reportError(error: unknown): number {
   return INTERNAL_ERROR;
 }
 
-/** Runs the command that `args`, the words after the program name, specify. Sets the process's exit code. */
+/** Runs the command line and sets the process's exit code. `args` holds the words after the program name. */
 export async function runProgram(args: readonly string[]): Promise<void> {
   guardOutput(process.stdout, process.stderr);
   try {

@@ -131,8 +131,8 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
 }
 
 /**
- * Returns a warning if the replayed timeline of a sweep's design is a new simulation instead of one of the
- * sweep's own replications.
+ * Returns a warning if replaying a design from a sweep runs a new simulation, instead of reproducing one of
+ * the sweep's replications.
  */
 function designWarning({ design }: ReplaySource, isNew: boolean): string | undefined {
   if (design?.engineNotice !== undefined)
@@ -157,8 +157,8 @@ function checkOptions({ replication, branch, worst, from, to }: ReplayArguments)
 }
 
 /**
- * The simulation to replay. It is either a replication or a copy of one in which importance sampling injected
- * failures. `why` tells the user why it was selected.
+ * The simulation to replay, which is a replication or a branch of one. `why` tells the user why it was
+ * selected.
  */
 interface ReplayTarget {
   readonly samplePath: SamplePath;
@@ -166,8 +166,8 @@ interface ReplayTarget {
   /** The time window to show, in seconds. By default, the whole replication is shown. */
   readonly within?: { readonly from: number; readonly to: number };
   /**
-   * True if the requested outage occurred in a branch (a copy of a replication with an extra failure
-   * injected) that the installed engine cannot reproduce. The nominal path is then replayed instead.
+   * True if the requested outage occurred in a branch that the installed engine cannot reproduce. The nominal
+   * path is then replayed instead.
    */
   readonly isSubstitute?: boolean;
   /** True if the sample path comes from importance sampling that was tuned just for this replay. */
@@ -262,9 +262,8 @@ async function worstBranch(run: RunWithOutages, service: string): Promise<Replay
   if (samplePath === undefined)
     return { samplePath: { seed: run.seed, replication }, why: [], isSubstitute: true };
   const why = [returnPeriodText(service, duration, apart)];
-  // A branch is a copy of a replication in which importance sampling injected a failure. For an outage
-  // outside a branch, show only its time span. Showing the whole replication could reveal other outages that
-  // the stored results do not list.
+  // For an outage on the nominal path rather than in a branch, show only its time span. Showing the whole
+  // replication could reveal other outages that the stored results do not list.
   return branch === undefined
     ? { samplePath, why, within: { from: start, to: start + duration } }
     : { samplePath, why };

@@ -113,7 +113,10 @@ async function resumeBatch(folder: string, batch: ResumableBatch, given: ResumeA
   return runBatchAndReport(members, folder, { ...given, failOn, resumes: true });
 }
 
-/** Prints a notice if the replications of any request were made by an incompatible version. */
+/**
+ * Prints a notice that all replications will be recomputed, if any of `requests` was stored by an
+ * incompatible version of quorate.
+ */
 async function noteRecomputation(requests: readonly Request[]): Promise<void> {
   const { whyNotReusable } = await import("../runner/checkpoints/request.ts");
   const reason = requests.map(whyNotReusable).find((each) => each !== undefined);

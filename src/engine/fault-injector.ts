@@ -11,7 +11,7 @@
 import { isInService } from "../model/moment.ts";
 import type { Simulation } from "./simulation.ts";
 
-/** The predicted impact on one service of a user action, such as injecting a failure. */
+/** The predicted downtime that a user action, such as injecting a failure, causes one service. */
 export interface Interruption {
   readonly service: number;
   /**
@@ -19,10 +19,7 @@ export interface Interruption {
    * anyway, in seconds.
    */
   readonly down: number;
-  /**
-   * Whether the service is still down at the end of the period that was simulated to predict the action's
-   * impact.
-   */
+  /** Whether the service is still down at the end of the preview period. */
   readonly lasts: boolean;
 }
 
@@ -66,8 +63,8 @@ export class FaultInjector {
   }
 
   /**
-   * Requests the maintenance of `host`, unless it is down or disconnected. Its cluster must have
-   * instances.
+   * Requests the maintenance of `host`, unless it accepts no new instances, as when it is down or
+   * disconnected. Its cluster must have instances.
    */
   maintain(host: number): void {
     this.simulation.intervene(({ maintenanceRequests }) => maintenanceRequests.request(host));

@@ -175,7 +175,9 @@ export class Simulation {
     return events;
   }
 
-  /** Makes later replications use other exponential `lifetimes`, one for each failure process. */
+  /**
+   * Replaces the exponential `lifetimes` of the failure processes, one per process, for later replications.
+   */
   reweight(lifetimes: readonly Distribution[]): void {
     this.mechanisms.failures.lifetime = lifetimes;
   }
@@ -263,8 +265,7 @@ export class Simulation {
   }
 
   /**
-   * Returns the statistics accumulated so far in this replication, grouped by statistic, with one value per
-   * service in each group.
+   * Returns the weighted totals of this replication so far, in the layout that `Observers.counted` describes.
    */
   runningTotals(): Float64Array {
     return this.observers.counted();

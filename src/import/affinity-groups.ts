@@ -8,11 +8,12 @@ export interface InventoryAffinityGroup {
 }
 
 /**
- * Returns the affinity groups of `cluster`. Rules that share a VM form one, because all their VMs must meet.
+ * Returns the affinity groups of `cluster`. Rules that share a VM are merged into one group, because all
+ * their VMs must run on the same host.
  */
 export function affinityGroupsOf({ platform, rules }: InventoryCluster): InventoryAffinityGroup[] {
-  // On vSphere and Proxmox VE, an affinity rule always means one host. On the other platforms it can also be
-  // a mere preference, or mean one zone.
+  // On vSphere and Proxmox VE, an affinity rule always keeps its VMs on one host. On other platforms, it may
+  // be only a preference, or require only the same zone.
   const isAlwaysPerHost = platform === "vsphere" || platform === "proxmox";
   const groupOf = new Map<Vm, InventoryAffinityGroup>();
   for (const rule of rules) {

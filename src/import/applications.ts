@@ -8,34 +8,37 @@ import type { KubernetesNode } from "./node.ts";
 export interface InventoryApplications {
   readonly workloads: readonly InventoryWorkload[];
   readonly services: readonly InventoryService[];
-  /** The services that must admit the new pods of each workload, by its `id`. */
+  /** The admission webhook services that must approve a workload's new pods, keyed by the workload's `id`. */
   readonly webhooks: ReadonlyMap<number, readonly InventoryService[]>;
 }
 
 /**
- * A service that the import proposes. It consists of one workload or of several that serve together, or it is
- * an entry point, which has no members.
+ * A service that the import proposes for the scenario. It is backed by one or more workloads (`members`),
+ * unless it is an entry point, which has none.
  */
 export interface InventoryService {
   readonly name: string;
   readonly namespace: string;
   /** The `id` of each of its workloads. */
   readonly members: readonly number[];
-  /** True if one pod of any member suffices. */
+  /** True if the service is up while at least one pod of any of its workloads is up. */
   readonly needsAny?: boolean;
   /**
-   * The weak evidence that the service needs a majority, such as "its name". It is absent if the evidence is
-   * firm.
+   * Why the import guesses that the service needs a majority of its pods, such as "its name". It is set only
+   * if the evidence is weak.
    */
   readonly quorumGuess?: string;
   readonly define?: ServiceDefinition;
   readonly calls: Map<InventoryService, InventoryCall>;
   /**
-   * True if the service is named after all other services have their names. If two names clash, this one then
-   * changes, so the names that release 0.4.0 wrote stay valid.
+   * True if the service gets its scenario name after all other services. In a name clash, this service is
+   * then the one renamed, so names written by release 0.4.0 stay valid.
    */
   readonly namesLast?: boolean;
-  /** Whether the service is only a part of another, such as one rack of its brokers. */
+  /**
+   * Whether the service is only a part of another service, such as the brokers in one rack of a broker
+   * cluster.
+   */
   readonly isPart?: boolean;
   role?: "entry" | "internal";
   /** The applications that the service may belong to, for the scenario key `application`. */
@@ -99,15 +102,15 @@ export interface InventoryWorkload {
   readonly label: string;
   readonly kind: "Deployment" | "StatefulSet" | "DaemonSet";
   readonly count: number;
-  /** The requests of one pod, which are 0 if it has none. */
+  /** The cores that one pod requests, or 0 if it has no request. `memory` holds the request in bytes. */
   readonly cpu: number;
   readonly memory: number;
   readonly priority: number;
   readonly preempts: boolean;
   readonly eligible: readonly KubernetesNode[];
   /**
-   * The nodes from which only a taint excludes the workload. They still count toward the skew of a strict
-   * topology spread constraint.
+   * The nodes that the workload could use if it tolerated their taints. They still count toward the skew of a
+   * strict topology spread constraint.
    */
   readonly tainted?: readonly KubernetesNode[];
   /** The initial node of each replica, as far as it is known. */
@@ -117,7 +120,10 @@ export interface InventoryWorkload {
   readonly apart: readonly InventoryPodRule[];
   readonly preferApart: readonly InventoryPodRule[];
   readonly near: readonly InventoryPodRule[];
-  /** The requests for counted resources that some node offers, by their names in Kubernetes. */
+  /**
+   * One pod's requests for resources such as GPUs, keyed by Kubernetes resource name. CPU, memory, ephemeral
+   * storage and resources that no node offers are omitted.
+   */
   readonly resources: ReadonlyMap<string, number>;
   readonly spread: readonly (InventoryPodRule & {
     skew: number;
@@ -129,8 +135,8 @@ export interface InventoryWorkload {
   readonly budget?: InventoryBudget;
   readonly real: RealWorkload;
   /**
-   * The weak evidence that the workload is a data store, such as "its port 9092". It is set only if there is
-   * no firm evidence.
+   * Why the import guesses that the workload is a data store, such as "its port 9092". It is set only if
+   * there is no firm evidence.
    */
   readonly storeGuess?: string;
   /** The remaining keys of the workload in scenario syntax, such as `maxSurge`. */

@@ -26,17 +26,20 @@ export interface ImportSnapshot {
 
 /** A difference between two imports. */
 export interface ImportChange {
-  /** `located` means that the starting hosts of VMs, which were drawn at random, are now known. */
+  /**
+   * The category of the change. `located` means that the new import specifies starting hosts for VMs that the
+   * old import placed at random.
+   */
   readonly kind: "located" | "single point" | "other";
-  /** A complete sentence. */
+  /** The description of the change, as a complete sentence. */
   readonly text: string;
 }
 
 const NAMES_MAX = 3;
 
-/** The key of a workload that only advice reads, and that therefore cannot change the downtime. */
+/** The workload key that names its software. Only advice reads it, so it cannot change the downtime. */
 const SOFTWARE_KEY = "runs";
-/** The sections of a scenario that hold no settings. */
+/** The top-level scenario keys that only describe the inventory, and are skipped when edits are listed. */
 const DESCRIPTIVE_KEYS = ["vms", "gaps", "exported"];
 
 /**
@@ -170,8 +173,8 @@ export function editsBetween(
 }
 
 /**
- * Returns a message for each quorum that a single host, rack, room or other domain can take down in `now`, if
- * no component of that kind could do so in `before`.
+ * Returns a message for each quorum that has a new kind of single point of failure in `now`, such as a rack,
+ * where no rack could take it down in `before`. Quorums named in `exempt` are skipped.
  */
 export function newSinglePointMessages(before: Model, now: Model, exempt?: ReadonlySet<string>): string[] {
   const [old, current] = [before, now].map((model) => {
@@ -421,8 +424,8 @@ function newlyLocated(before: Model, now: Model): string[] {
 }
 
 /**
- * Returns whether `changes` only record where instances start, or the single points of failure that follow
- * from that.
+ * Returns whether the only change is that the starting hosts of VMs have become known. Changes to single
+ * points of failure are allowed too, because they follow from those hosts.
  */
 export function areOnlyLocations(changes: readonly ImportChange[], before: Model, now: Model): boolean {
   // `changes` never mentions the sizes of VMs, so they are compared here. They are sorted, because a VM can

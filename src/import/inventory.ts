@@ -47,7 +47,10 @@ export interface InventoryCluster {
    * The vCenter and the datacenter of a vSphere cluster. Names can recur in other vCenters and datacenters.
    */
   readonly scope?: VsphereScope;
-  /** The files that list the VMs of a KubeVirt cluster. Workloads in them belong to it too. */
+  /**
+   * The files that list the VMs of a KubeVirt cluster. Any Kubernetes workloads in these files also belong to
+   * this cluster.
+   */
   readonly files?: readonly string[];
   /** The Kubernetes nodes that are the hosts of a KubeVirt cluster. */
   readonly nodes?: readonly KubernetesNode[];
@@ -77,7 +80,10 @@ export interface InventoryCluster {
    * Why VMs are not migrated automatically when a host is drained, as a clause such as "DRS is off in prod".
    */
   whyManual?: string;
-  /** Why DRS does not work even if it is enabled, as a clause. */
+  /**
+   * Why DRS does not work even if it is enabled, as a clause that begins like "DRS does not work in prod
+   * while".
+   */
   drsOutage?: string;
   /** Whether vSphere HA leaves a VM down rather than violate an anti-affinity rule, if that is known. */
   keepsApartOnRestart?: boolean;
@@ -89,7 +95,8 @@ export interface InventoryCluster {
 export interface ClusterFacts {
   readonly missingInputs: Set<CheckName>;
   /**
-   * The questions that the exports cannot answer. Without `hosts`, a doubt concerns all hosts of the cluster.
+   * The open questions ("doubts") that the exports cannot answer. A doubt without `hosts` concerns all hosts
+   * of the cluster.
    */
   readonly doubts: {
     readonly check: CheckName;
@@ -109,7 +116,7 @@ export interface ClusterFacts {
   areCopiesLocated?: boolean;
   /** True if the exports of vSphere or Proxmox VE measure the memory use of all hosts or of all VMs. */
   isMemoryUseKnown?: boolean;
-  /** True if OpenStack servers that do not run hold resources on its hosts. */
+  /** True if stopped OpenStack servers still hold resources on the cluster's hosts. */
   hasStoppedServers?: boolean;
   /**
    * Caches the result of each `HostTest` under the test's key, because thousands of VMs can share one test.
@@ -128,7 +135,10 @@ export interface InventoryDatastore {
   readonly vms: Vm[] | undefined;
 }
 
-/** The hosts of a cluster that cannot run some VMs, for one reason. VMs with that reason share the object. */
+/**
+ * A set of hosts that cannot run certain VMs, all for the same reason. The affected VMs share one such
+ * object.
+ */
 export interface HostLimit {
   readonly check: CheckName;
   readonly refusal: HostRefusal;
@@ -156,7 +166,10 @@ export interface VsphereScope {
 
 export interface StorageWitness {
   readonly name: string;
-  /** The hosts that tell where the witness is: the witness host, and the host that runs its appliance. */
+  /**
+   * The hosts whose locations show where the witness is: the witness host itself, and the physical host that
+   * runs it as an appliance.
+   */
   readonly hosts: readonly InventoryHost[];
 }
 
@@ -164,7 +177,7 @@ export interface StorageWitness {
 export interface StretchedStorage {
   /** The kind of storage that is stretched. Stretched shared storage is a pair of mirrored arrays. */
   readonly storage: "shared" | "ceph";
-  /** The kind of location that the two sites are. */
+  /** The kind of location that each half of the cluster occupies, such as a site or a room. */
   readonly level: Level;
   /** The hosts at each of the two sites. */
   readonly halves: readonly (readonly InventoryHost[])[];
@@ -175,7 +188,10 @@ export interface StretchedStorage {
 /** The kinds of location that can be the two halves of a stretched cluster, in order of preference. */
 export const STRETCH_LEVELS: readonly Level[] = ["site", "zone", "room", "row", "rack"];
 
-/** A Ceph cluster in stretch mode. Its monitor map lists the monitors, whereas Rook lists only the sites. */
+/**
+ * A Ceph cluster in stretch mode, as read from Ceph's monitor map or from Rook. The monitor map names the
+ * monitors, whereas Rook names only the sites.
+ */
 export interface CephStretchMode {
   /** The name of the file that describes it. */
   readonly name: string;
@@ -211,7 +227,10 @@ export interface InventoryHost {
   readonly sockets?: number;
   readonly threadsPerCore?: number;
   memory?: number;
-  /** The range of sizes that the exports allow. An amount that they lack is infinite. */
+  /**
+   * The lower and upper bounds of the host's threads and memory according to the exports. An amount that the
+   * exports omit is Infinity.
+   */
   size?: { readonly least: HostSize; readonly most: HostSize };
   /** The speed of the host's fastest network link, in Gb/s. */
   network?: number;
@@ -227,11 +246,11 @@ export interface InventoryHost {
   allocatable?: Amounts;
   /** The factors by which Nova may overcommit the host. */
   allocationRatios?: Required<Amounts>;
-  /** The sizes of the stopped servers that keep their claims on the host. */
+  /** The sizes of the stopped OpenStack servers that still hold resources on the host. */
   stopped?: readonly Amounts[];
   /** What is in use on an OpenStack host beyond its listed servers and the platform's default reserve. */
   unlisted?: Amounts;
-  /** What the pods of a KubeVirt node request, other than those of VMs. */
+  /** The total requests of the pods on a KubeVirt node, excluding the pods that run VMs. */
   podRequests?: Amounts;
   /** True if the host runs the control plane of the virtualization platform. */
   readonly isController?: boolean;
@@ -281,7 +300,10 @@ export interface Vm {
   readonly host?: InventoryHost;
   cpu?: number;
   memory?: number;
-  /** The smallest host for the VM's real size, on a platform that has such a limit. */
+  /**
+   * The minimum size of a host that can run this VM, based on the VM's exported size. It is set only on
+   * platforms that enforce such a minimum.
+   */
   minimumHost?: HostSize;
   /** The number of cores that the VM keeps busy. */
   readonly busy?: number;
@@ -308,7 +330,7 @@ export interface Vm {
    * scenario file.
    */
   readonly settings: { [K in (typeof VM_SETTINGS)[number]]?: string };
-  /** The availability zone that the VM must stay in. */
+  /** The VM's availability zone. The VM must stay in it unless `isPinnedToZone` is false. */
   zone?: string;
   node?: NodeRole;
   readonly isVcenter?: boolean;
@@ -375,7 +397,7 @@ export interface InventoryRule {
   readonly byZone?: boolean;
   /** The topology domain of each node by name, if the domains are neither hosts nor zones. */
   readonly domainOf?: ReadonlyMap<string, string>;
-  /** For KubeVirt's pod affinity, true if all `vms` require each other on one host. */
+  /** For KubeVirt's pod affinity, true if the rule forces all `vms` onto the same host. */
   readonly bindsToOneHost?: boolean;
   /**
    * For KubeVirt, whether the selector of a required anti-affinity term also matches the labels of the VM
@@ -419,7 +441,7 @@ export interface NodeRole {
 export interface Note extends NoteScope {
   readonly code: string;
   readonly definition: NoteDefinition;
-  /** The values that the text quotes besides the objects. */
+  /** The values other than object names that appear in the note's text. */
   readonly details?: unknown;
   readonly kind: NoteKind;
   readonly affects: readonly AffectedAnswer[];
@@ -435,11 +457,11 @@ export interface Note extends NoteScope {
  */
 export interface NoteScope {
   /**
-   * The machines whose data is missing. The user supplies it by setting the definition's `groupKeys` in their
-   * groups.
+   * The machines whose data is missing. The user supplies that data by setting the keys in
+   * `NoteDefinition.groupKeys` on each machine's group.
    */
   readonly machines?: readonly (Vm | InventoryHost)[];
-  /** The dotted scenario paths that the user must all set to supply the missing data. */
+  /** The dotted scenario paths that supply the missing data once the user has set all of them. */
   readonly settings?: readonly string[];
   /** The services that the note names. */
   readonly services?: readonly InventoryService[];
@@ -507,12 +529,15 @@ export function findOrAddHost({ hosts }: InventoryCluster, name: string): Invent
   return hosts[hosts.push({ name, place: {} }) - 1];
 }
 
-/** Returns a text that is equal for the clusters of one vCenter. */
+/**
+ * Returns a key that identifies the vCenter of a cluster: its address or, if that is unknown, the export that
+ * lists the cluster.
+ */
 export function vcenterKey({ scope }: InventoryCluster): string | undefined {
   return scope?.vcenter?.toLowerCase() ?? scope?.source;
 }
 
-/** Returns a text that is equal for the clusters of one vSphere datacenter. */
+/** Returns a key that identifies the vSphere datacenter of a cluster, even across vCenters. */
 export function datacenterKey(cluster: InventoryCluster): string {
   return JSON.stringify([vcenterKey(cluster), cluster.scope?.datacenter?.toLowerCase()]);
 }

@@ -163,8 +163,8 @@ async function sortInputs(inputs: readonly InputPath[], formats: readonly Format
 }
 
 /**
- * Splits a listing by format. Items that another format among `takers` accepts as companions go to that
- * format, and the rest stay with the original one.
+ * Splits a listing among formats. Items go to another format in `takers` if it claims them (see
+ * `Format.isCompanion`), and the rest stay with the listing's own format.
  */
 function divided(known: KnownContent, takers: readonly Format[]): KnownContent[] {
   const { format, content } = known;

@@ -21,7 +21,10 @@ export interface KnownContent {
   readonly content: InputTable | Listing;
 }
 
-/** What an input file turned out to be. */
+/**
+ * The result of identifying an input file: recognized contents, an empty list, a scenario that stems from an
+ * earlier import, or an unsupported file.
+ */
 export type Recognition =
   /** `otherSheets` names the sheets of a workbook that no format receives. */
   | { readonly is: "known"; readonly contents: KnownContent[]; readonly otherSheets: string[] }

@@ -21,9 +21,13 @@ export interface HostTest {
    * `HostLimit.unless`.
    */
   readonly unless?: string;
-  /** Tells apart tests that have the same refusal but accept different hosts. */
+  /**
+   * Distinguishes, in the cache of results, tests that have the same `refusal` but accept different hosts.
+   */
   readonly key?: string;
-  /** True if a VM may keep running on a host that fails the test, as after a new taint. */
+  /**
+   * True if a VM may keep running on a host that fails the test, for example after the host got a new taint.
+   */
   readonly sparesRunningVms?: boolean;
   readonly only?: HostLimit["only"];
 }

@@ -28,9 +28,12 @@ export interface FormatInput {
   readonly listings: readonly Listing[];
   /** The sheets of the format's workbooks that were not given to any format. */
   readonly otherSheets: readonly string[];
-  /** The documents without items among all input files. */
+  /** The list responses that have no items, collected from all input files. */
   readonly emptyPages: readonly ListingPage[];
-  /** The names of what the format read but cannot model, by the singular noun that describes it. */
+  /**
+   * The names of the things that the format read but cannot model, keyed by a singular noun such as "shared
+   * claim".
+   */
   readonly unmodeled: ReadonlyMap<string, ReadonlySet<string>>;
 }
 
@@ -44,7 +47,10 @@ export type UnusedParts = readonly [noun: string, names: readonly string[]];
 const SHOWN_MAX = 4;
 const LISTED_MAX = 300;
 const NAME_MAX = 120;
-/** The length up to which a note is not shortened, which is about three lines in the terminal. */
+/**
+ * The maximum length, in characters, of a note that is printed in full. It is about three lines in the
+ * terminal.
+ */
 const NOTE_MAX = 230;
 
 /** Matches the fields that only declare an object's type, which formats use to recognize their items. */

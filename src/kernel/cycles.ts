@@ -27,7 +27,10 @@ export function cyclesOf(edges: Edges): number[][] {
   );
 }
 
-/** Returns the vertices that a depth-first search newly reaches from each of `roots`, in postorder. */
+/**
+ * Runs a depth-first search from each of `roots` that has not been visited yet. Returns one list per search,
+ * with its newly visited vertices in postorder.
+ */
 function searchTrees(edges: Edges, roots: readonly number[]): number[][] {
   const nextEdge = new Int32Array(edges.length);
   return roots.flatMap((root) => {

@@ -15,7 +15,7 @@ import type { StateArrays } from "./arrays.ts";
  */
 const NEAR_SHIFT = 3;
 
-/** The number of values that `quantile` samples for its estimate. */
+/** The number of values that `estimateKthSmallest` samples. */
 const SAMPLES = 256;
 const samples = new Float64Array(SAMPLES);
 

@@ -37,7 +37,8 @@ export class Journal {
   private readonly arena: Arena;
   private readonly width: number;
   private readonly arrays: Values[] = [];
-  // Rows of a single value are copied by one loop per array type, which is much faster than a shared loop.
+  // The journaled arrays, grouped by element type. When `width` is 1, a separate copy loop per type is much
+  // faster than one shared loop.
   private readonly doubles: Float64Array[] = [];
   private readonly integers: Int32Array[] = [];
   private readonly bytes: Uint8Array[] = [];

@@ -71,8 +71,8 @@ export class LengthBiasedSampler {
   }
 
   /**
-   * Draws a length-biased duration (one whose probability is weighted by its length) from the uniform random
-   * value `number`, between 0 and 1. Stores the result in `duration` and its likelihood ratio in `weight`.
+   * Draws a duration, favoring long ones, from the uniform random value `number` (between 0 and 1). Stores
+   * the result in `duration` and its likelihood ratio in `weight`.
    */
   draw(number: number): void {
     const below = this.below;

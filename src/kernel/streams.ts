@@ -78,7 +78,9 @@ function mixIn(words: Int32Array, at: number, text: string): void {
 
 export class Streams {
   private readonly names: readonly string[];
-  /** The indexes of the streams whose name repeats an earlier one. Undefined until the first draw. */
+  /**
+   * The indexes of the streams that have the same name as an earlier stream. Undefined until the first draw.
+   */
   private repeated: ReadonlySet<number> | undefined;
   /** The key of each stream, which is computed at its first draw because many streams are never used. */
   private readonly keys: Int32Array;
@@ -200,7 +202,7 @@ export class Streams {
   }
 }
 
-/** Returns the indexes of the `names` that equal an earlier one. */
+/** Returns the indexes of the entries in `names` that duplicate an earlier entry. */
 function repeatedAmong(names: readonly string[]): Set<number> {
   const taken = new Set<string>();
   const repeated = new Set<number>();

@@ -1,4 +1,4 @@
-/** The rules by which a stretched datastore decides which side continues. */
+/** The rules that decide which side of a stretched datastore keeps serving after a failure or partition. */
 import type { Distribution } from "../kernel/distributions.ts";
 import type { Part } from "./services.ts";
 
@@ -24,14 +24,14 @@ export interface Arbitration {
   readonly witness?: Part;
   readonly monitors: readonly Part[];
   /**
-   * The time after which a side that continues alone becomes the owner of the data, in seconds, or Infinity.
-   * Until the other side has caught up, the datastore then requires the owner, but needs one fewer replica or
-   * witness.
+   * The time that a side must serve alone before it becomes the owner of the data, in seconds, or Infinity
+   * for never. Until the other side has caught up, the datastore is then unavailable without the owner, but
+   * needs one fewer replica or witness.
    */
   readonly ownerAfter: Distribution;
   /** Whether the owner has a majority by itself, so that it survives the loss of the witness. */
   readonly ownerHasMajority: boolean;
-  /** Whether the preferred side becomes the owner while neither side has a witness. */
+  /** Whether the preferred side becomes the owner of the data while neither side can reach the witness. */
   readonly prefersWithoutWitness: boolean;
 }
 

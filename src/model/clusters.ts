@@ -19,7 +19,10 @@ export interface Pool {
 export interface OverloadLimits {
   /** An instance is degraded if it lacks more than this fraction of its CPU demand or needed memory. */
   readonly degraded: number;
-  /** An instance is starved, and therefore down, if it lacks more than this fraction of either. */
+  /**
+   * An instance is starved, and therefore down, if it lacks more than this fraction of its CPU demand or
+   * needed memory.
+   */
   readonly down: number;
   /** The time from an overload until operators rebalance the cluster manually, in seconds. */
   readonly response: Distribution;
@@ -52,7 +55,10 @@ export interface Cluster {
   readonly admission: AdmissionPolicy;
   readonly migration: MigrationPolicy;
   readonly placement: PlacementPolicy;
-  /** The share of a host's memory up to which a drain may fill it with memory that guests really use. */
+  /**
+   * The fraction of a target host's memory that a drain may fill, counting the memory that guests actually
+   * use rather than their reservations.
+   */
   readonly usedMemoryLimit?: number;
   readonly rebalancing: RebalancingPolicy;
   readonly maintenance: MaintenancePolicy;

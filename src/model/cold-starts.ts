@@ -6,8 +6,9 @@ import type { Part } from "./services.ts";
 import { transitiveDependencies } from "./structure/terms.ts";
 
 /**
- * Returns whether `process` is a failure during the cold start of a service, or of a domain whose start takes
- * time. Importance sampling can force such a failure while the start is in progress.
+ * Returns whether importance sampling can force `process` during a cold start. The failure must occur at the
+ * start, with no delay and a chance below 1. It must belong to a service, or to a domain whose start takes
+ * time.
  */
 export function isFailedColdStart({ domains }: Model, { owner, subject, atStart }: FailureProcess): boolean {
   if (atStart === undefined || atStart.after !== undefined || atStart.chance === 1) return false;

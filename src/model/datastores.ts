@@ -63,7 +63,10 @@ export interface ReplicatedDatastore {
   readonly placeOfHost: Int32Array;
   /** The number of hosts or failure domains across which the datastore can spread a volume's replicas. */
   readonly places: number;
-  /** The number of replicas in each place of a striped datastore, if that is more than one. */
+  /**
+   * For a striped datastore, the number of replicas in each place (see `placeOfHost`). Absent if each place
+   * holds one.
+   */
   readonly copiesPerPlace?: number;
   /** The voters, if the datastore is stretched over two sites or has monitors. */
   readonly arbitration?: Arbitration;
@@ -103,8 +106,8 @@ export interface ReplicatedDatastore {
    */
   readonly maintenance: "anytime" | "while-available" | "when-whole";
   /**
-   * The fraction of a striped datastore's hosts that must still be marked "in" for the datastore to rebuild
-   * the replicas of another lost host automatically.
+   * The minimum fraction of a striped datastore's hosts that must be "in" (reachable, or not yet given up
+   * on). Below it, the replicas of further lost hosts are not rebuilt automatically.
    */
   readonly minIn: number;
   /** Whether a volume's replicas go to different zones where possible. */
@@ -158,5 +161,8 @@ export function replicaCounts({
   return { copies, total: witnessAt === undefined ? Math.min(replicas + witnesses, room) : copies + 1 };
 }
 
-/** The stages of a gray failure of a host in a replicated datastore. */
+/**
+ * The state changes of a datastore's host during a gray failure, in which the host is flapping or slow but
+ * not down.
+ */
 export type StorageHostChange = "flapping" | "slow" | "removed" | "dropped" | "readmitted";

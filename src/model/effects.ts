@@ -47,7 +47,10 @@ export interface Slowness {
    * instance do not respond during the stall.
    */
   readonly pause: number;
-  /** Set if the etcd members answer no clients while the failure lasts, but keep their votes. */
+  /**
+   * Set if the failure is an etcd defragmentation, during which the affected members answer no clients but
+   * keep their votes.
+   */
   readonly isDefragmentation?: true;
 }
 

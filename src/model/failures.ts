@@ -154,7 +154,10 @@ export interface Crew {
   readonly alarms?: { readonly service: number; readonly otherwise: Distribution; readonly hours?: Hours };
 }
 
-/** Returns whether a failure stops the software of an instance or service, but not the guest around it. */
+/**
+ * Returns whether a failure stops only the software of an instance or service, leaving the guest running and
+ * its disks intact.
+ */
 export function isSoftwareFault(process: FailureProcess): boolean {
   const { owner, effect = "down", resetBy, scope, diskLoss, isCalledCrash } = process;
   if (diskLoss > 0) return false;

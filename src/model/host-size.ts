@@ -8,7 +8,10 @@ export interface HostSize {
   readonly memory: number;
 }
 
-/** Returns the smallest host that `policy` allows for a VM. An amount that the policy ignores is 0. */
+/**
+ * Returns the smallest host size that `policy` allows for a VM. `threads` or `memory` is 0 if the policy does
+ * not check it.
+ */
 export function minimumHostOf(
   { needsHostThreads, needsHostMemory }: PlacementPolicy,
   { cpu = 0, memory = 0 }: { readonly cpu?: number; readonly memory?: number },

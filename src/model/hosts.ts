@@ -20,11 +20,14 @@ export interface Host {
   /** The memory available to instances, in bytes, excluding what the platform reserves for itself. */
   readonly memory: number;
   readonly size: HostSize;
-  /** What the platform reserves for itself in addition to `cores` and `memory`, if it reserves anything. */
+  /**
+   * The cores and bytes of memory that the platform reserves for itself, if any. They are not included in the
+   * host's `cores` and `memory`.
+   */
   readonly reserved?: { readonly cores: number; readonly memory: number };
   /** The raw disk capacity for a replicated datastore or local disks, in bytes, if the scenario states it. */
   readonly disk?: number;
-  /** The VMs that are powered off, but keep their claims on the host. */
+  /** The VMs that are powered off, but still reserve CPU and memory on the host. */
   readonly stopped?: readonly StoppedVm[];
   /** The number of NUMA nodes, among which the host's cores and memory are divided equally. */
   readonly numaNodes: number;
@@ -55,7 +58,7 @@ export interface Host {
   readonly resources?: ReadonlyMap<string, number>;
 }
 
-/** Returns the cores and bytes that the stopped VMs of a host hold, which are at most the whole host. */
+/** Returns the cores and bytes of memory that a host's stopped VMs reserve, capped at the host's capacity. */
 export function heldByStoppedVms({ stopped = [], cores, memory }: Host): { cpu: number; memory: number } {
   return {
     cpu: Math.min(

@@ -48,7 +48,10 @@ export function shareOfWeek(hours: Hours | undefined): number {
   return secondsWithinHours(hours, 0, WEEK) / WEEK;
 }
 
-/** Returns how many seconds from `from` to `to` lie within `hours`, or all if `hours` is undefined. */
+/**
+ * Returns the number of seconds between `from` and `to` that lie within `hours`. If `hours` is undefined, the
+ * whole interval counts.
+ */
 export function secondsWithinHours(hours: Hours | undefined, from: number, to: number): number {
   if (hours === undefined) return to - from;
   const monday = from - (from % WEEK);

@@ -46,7 +46,10 @@ export interface InstanceGroup {
    * vCPUs divided by the overcommit ratio if that is more.
    */
   readonly reservedCpu: number;
-  /** The bytes that placement and admission control count for each instance, like `reservedCpu`. */
+  /**
+   * The memory that placement and admission control count for each instance, in bytes. It is derived like
+   * `reservedCpu`, and includes the platform's overhead.
+   */
   readonly reservedMemory: number;
   /** The cores that each instance can claim on an overloaded host, by its own or its pool's reservation. */
   readonly guaranteedCpu: number;
@@ -70,9 +73,7 @@ export interface InstanceGroup {
   readonly recovery?: GroupRecovery;
   /** True if responders must start the instance after an eviction or a shutdown of its host. */
   readonly staysOffAfterShutdown?: true;
-  /**
-   * True if the VM does not take the room of VMs with a lower priority, even on a platform that allows it.
-   */
+  /** True if the VM never preempts VMs with a lower priority, even on a platform that allows preemption. */
   readonly neverPreempts?: true;
   /** The time from power-on until the instance is serving, in seconds. */
   readonly start: Distribution;
@@ -83,7 +84,7 @@ export interface InstanceGroup {
   readonly startFailures: readonly {
     readonly chance: number;
     readonly repair: Distribution;
-    /** True if only a guest whose disk I/O has timed out is at risk. */
+    /** True if this start failure can occur only after the guest's disk I/O has timed out. */
     readonly isAfterDiskTimeout?: boolean;
   }[];
   /**
@@ -105,7 +106,10 @@ export interface InstanceGroup {
   readonly hangsWithHost: boolean;
   /** The size of the instance's volume in its datastore, in bytes. */
   readonly disk: number;
-  /** The bytes that the instance claims on its host's disk, if the platform counts its local disk. */
+  /**
+   * The space that the instance reserves on its host's disk, in bytes. Absent unless placement counts local
+   * disks.
+   */
   readonly localDisk?: number;
   /** Whether the instance can be live-migrated. */
   readonly migratable: boolean;
@@ -147,8 +151,8 @@ export interface Instance {
   readonly beginsOn?: readonly number[];
   readonly variant?: ReplicaVariant;
   /**
-   * The priority of each host that the HA rule of a Proxmox VE guest lists. Only the models that `whatif`
-   * builds from exports have this field.
+   * For a Proxmox VE guest, maps each host in its HA rule to that host's priority. Only the models that
+   * `whatif` builds from exports have this field.
    */
   readonly hostPriorities?: ReadonlyMap<number, number>;
 }
@@ -168,8 +172,8 @@ export function withVariant(group: InstanceGroup, variant: ReplicaVariant | unde
 }
 
 /**
- * Returns the chance that a start gets stuck. `ofTimeout` selects the failure modes that follow a disk
- * timeout, instead of those that follow any crash.
+ * Returns the probability that a start gets stuck. If `ofTimeout` is true, only the start failures that
+ * follow a disk timeout count. Otherwise, only those that can follow any crash count.
  */
 export function stuckChance(startFailures: InstanceGroup["startFailures"], ofTimeout = false): number {
   return startFailures.reduce(
@@ -192,7 +196,7 @@ export function placedCpuOf({ cpu, demand }: InstanceGroup, policy: PlacementPol
   return Math.round(cpu * peak * CORE_UNITS) / CORE_UNITS;
 }
 
-/** Returns who restarts an instance of `group` on another host after its own has failed. */
+/** Returns who restarts an instance of `group` elsewhere after its host has failed. */
 export function restartedElsewhereBy(group: InstanceGroup, policy: RecoveryPolicy): RecoveryPolicy["by"] {
   return group.restartsElsewhere ? (group.recovery ?? policy).by : "nobody";
 }

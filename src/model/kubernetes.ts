@@ -9,8 +9,8 @@ export const NODE_TOPOLOGY = "host";
 export interface Topology {
   readonly name: string;
   /**
-   * For each host of the model, the index of its topology domain, or -1 if it has none. A node that is a VM
-   * and has no entry of its own takes the domain of the host below it.
+   * For each host of the model, the index of its topology domain, or -1 if it has none. A virtual node
+   * without an entry of its own takes the domain of the host that runs its VM.
    */
   readonly placeOfHost: Int32Array;
   /** The number of topology domains. */
@@ -31,21 +31,25 @@ export interface NodeMonitoring {
 
 /** Cluster API's MachineHealthCheck, which replaces the machine of a node that stays NotReady. */
 export interface MachineHealthCheck {
-  /** The time for which a node must be NotReady, in seconds. */
+  /** The time for which a node must be NotReady before its machine is replaced, in seconds. */
   readonly timeout: number;
-  /** The number of unhealthy machines above which none is replaced. */
+  /** No machine is replaced while more than this many are unhealthy. */
   readonly maxUnhealthy: PodAmount;
   /** The time after which the drain of the old machine is given up, in seconds, or Infinity. */
   readonly drainTimeout: number;
   /** The time from deleting the old VM until the new one is powered on, in seconds. */
   readonly provisioning: Distribution;
-  /** False if planned work does not set the annotation cluster.x-k8s.io/skip-remediation. */
+  /**
+   * Unless this is false, the health check skips nodes that planned work has cordoned, as with the annotation
+   * cluster.x-k8s.io/skip-remediation.
+   */
   readonly skipsPlannedWork?: boolean;
 }
 
 /**
- * What an unhealthy machine waits for: fewer unhealthy machines, or the platform below. A control plane
- * machine also needs a second one, the end of any other replacement, and a quorum of etcd without it.
+ * Why an unhealthy machine is not replaced yet: too many are unhealthy ("health"), or the underlying platform
+ * cannot create its VM ("platform"). A control plane machine also waits if it is the only one ("second
+ * machine"), if another is being replaced ("other machine"), or if etcd would lose its quorum ("quorum").
  */
 export type ReplacementObstacle = "health" | "platform" | "second machine" | "other machine" | "quorum";
 
@@ -56,7 +60,10 @@ export interface KubernetesSettings {
   readonly detach: number;
   /** The time after which a drain for maintenance is given up, in seconds, or Infinity. */
   readonly drainTimeout: number;
-  /** The time for which a new share manager waits for a lost client, in seconds. */
+  /**
+   * The time for which a restarted Longhorn share manager (NFS server) waits for a lost client before it
+   * serves, in seconds.
+   */
   readonly nfsGracePeriod?: number;
   /** The time that responders take to break a start deadlock (a circular start dependency), in seconds. */
   readonly deadlockRepair?: Distribution;
@@ -76,7 +83,10 @@ export function resolvePodAmount(amount: PodAmount, total: number, direction: "u
   return direction === "up" ? Math.max(0, Math.ceil(exact - ROUNDING)) : Math.floor(exact + ROUNDING);
 }
 
-/** The workloads that a selector matches, as indices into `Model.groups`. Equal sets are the same array. */
+/**
+ * The workloads that a label selector matches, as indices into `Model.groups`. Equal sets share one array, so
+ * they can be compared by identity.
+ */
 export type WorkloadSet = readonly number[];
 
 /** A service, domain or node agent (a DaemonSet's pod) without which a pod cannot start. */
@@ -86,9 +96,11 @@ export interface StartNeed extends Part {
    * restart on their node without it.
    */
   readonly isForNewPods: boolean;
-  /** The node of an agent. Only the pods on that node need it. */
+  /**
+   * If the dependency is a node agent, the host index of its node. Only the pods on that node need the agent.
+   */
   readonly node?: number;
-  /** Set if the pods also stop serving without the agent. */
+  /** Set if running pods also stop serving while this node agent is down. */
   readonly isForServing?: true;
 }
 
@@ -113,9 +125,14 @@ export interface PodConstraint {
    * calculated as if the emptiest domain had no pods.
    */
   readonly minDomains?: number;
-  /** The workloads whose pods count. By default, these are the workload's own. */
+  /**
+   * The workloads whose pods the constraint counts. By default, it counts only the pods of its own workload.
+   */
   readonly among?: WorkloadSet;
-  /** Set if only the workload's pods of the same version count. */
+  /**
+   * Set if the constraint counts only the workload's pods that have the same revision as the pod being
+   * scheduled.
+   */
   readonly isPerRevision?: true;
 }
 
@@ -164,16 +181,19 @@ export interface Workload {
   readonly ignoresCordon?: true;
   readonly startNeeds?: readonly StartNeed[];
   /**
-   * For each replica, the index of the failure process that represents the loss of a dependency of its
-   * running pod.
+   * For each replica, the failure process that takes its running pod out of service while a node agent or
+   * shared volume is down, as an index into `Model.processes`.
    */
   readonly blockages?: readonly number[];
-  /** Set if the pods work without a Service, so that they also serve on a NotReady node. */
+  /**
+   * Set if clients reach the pods directly instead of through a Kubernetes Service, so that the pods keep
+   * serving on a NotReady node.
+   */
   readonly isDirect?: true;
   /** The scheduling priority. A pod can preempt pods with a lower number. */
   readonly priority: number;
   readonly preempts: boolean;
-  /** The counted resources that each pod requests, by name. */
+  /** The amount of each extended resource, such as GPUs, that one pod requests, by resource name. */
   readonly resources?: ReadonlyMap<string, number>;
   /** The time for which a pod stays on a node that is tainted as unreachable, in seconds, or Infinity. */
   readonly toleration: number;
@@ -187,7 +207,10 @@ export interface Workload {
   readonly attachesVolume: boolean;
   /** Set if Longhorn deletes a terminating pod on a NotReady node by force, and detaches its volume. */
   readonly isReleased?: true;
-  /** Set if the replicas share one Longhorn volume, which a single NFS server, its share manager, exports. */
+  /**
+   * Set if the replicas share one Longhorn volume. A single NFS server, called the share manager, exports
+   * that volume.
+   */
   readonly hasShareManager?: true;
   /**
    * Whether each replica's volume binds the replica to the node or to the zone where it was first scheduled.
@@ -224,8 +247,8 @@ export interface PodQuota {
   /** The maximum amount of the resource that the pods of `users` may use in total. */
   readonly limit: number;
   /**
-   * For each replica, the amount of the resource that its pod in the export uses (`exported`), and the amount
-   * that each replacement pod uses (`later`).
+   * Maps each replica to its use of the resource: `exported` for the pod that the export shows, and `later`
+   * for each replacement pod.
    */
   readonly users: ReadonlyMap<number, { readonly exported: number; readonly later: number }>;
 }

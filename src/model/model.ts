@@ -1,9 +1,8 @@
 /**
- * The compiled model, which is the form of a scenario that the engine simulates. It is plain, immutable data
- * (numbers, strings and typed arrays, but no functions), so it can be sent to each worker once.
- *
- * Units are seconds, bytes, bytes per second and cores, and proportions are fractions from 0 to 1. Objects
- * refer to each other by index. Names serve only for display and for deriving random streams.
+ * The compiled model, which is the form of a scenario that the engine simulates. Except for `liveState`, it
+ * is plain, immutable data (numbers, strings and typed arrays, but no functions), so it can be sent to each
+ * worker once. Units are seconds, bytes, bytes per second and cores, and proportions are fractions from 0 to
+ * 1. Objects refer to each other by index. Names serve only for display and for deriving random streams.
  */
 
 import type { BadChange, Change, OperatorError } from "./changes.ts";
@@ -52,7 +51,10 @@ export interface Model {
   readonly stores: readonly Datastore[];
   readonly quorums: readonly Quorum[];
   readonly services: readonly Service[];
-  /** The data of the services that have a primary or a backup, if there are any. */
+  /**
+   * The replication, failover and backup settings of each service that has a primary or a backup. Absent if
+   * no service has either.
+   */
   readonly data?: readonly ServiceData[];
   readonly cost?: Cost;
   /** The built-in failure rates and repair times that outages can depend on, if there are any. */
@@ -65,8 +67,8 @@ export interface Model {
   /** If true, a run neither attributes outages nor stores them. */
   readonly isMetricsOnly?: true;
   /**
-   * Set if `whatif` built the model from the current state of a real site. Each instance then begins on its
-   * `beginsOn` whatever the rules say, and a pod whose list is empty stays Pending.
+   * Set if `whatif` built the model from the current state of a real site. Each instance then starts on a
+   * host in its `beginsOn`, regardless of placement rules. A pod with an empty `beginsOn` stays Pending.
    */
   readonly liveState?: LiveState;
 }
@@ -76,8 +78,8 @@ export interface LiveState {
   /** The nodes that the exports show as already down. The simulation never evicts their pods by a taint. */
   readonly brokenNodes: ReadonlySet<number>;
   /**
-   * Returns whether a drain may live-migrate `instance` to a host on which it could restart. Some
-   * restrictions apply only to live migration.
+   * Returns whether `instance` may live-migrate to the host `target`. It checks only the restrictions that
+   * apply to live migration but not to a restart.
    */
   readonly mayMigrate: (instance: number, target: number) => boolean;
   readonly quotas: readonly PodQuota[];

@@ -13,8 +13,8 @@ export function peakCpuOf({ cpu, demand }: InstanceGroup): number {
 }
 
 /**
- * Returns the memory, in bytes, that an instance keeps if its host has enough memory. Reserved memory is
- * never reclaimed.
+ * Returns the memory, in bytes, that an instance occupies on a host that is not overloaded. This is at least
+ * its guaranteed memory, which is never reclaimed.
  */
 export function heldMemoryOf({ neededMemory, guaranteedMemory }: InstanceGroup): number {
   return Math.max(neededMemory, guaranteedMemory);

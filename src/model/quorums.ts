@@ -3,8 +3,8 @@ import type { Distribution } from "../kernel/distributions.ts";
 import type { Part } from "./services.ts";
 
 /**
- * The kind of unresponsive member for which a quorum group waits: the leader, a follower that the majority
- * needs, or any member whose clients are blocked.
+ * The role of the unresponsive member that stalls a quorum group: the leader, a follower that is needed for a
+ * majority, or any member that blocks its clients.
  */
 export type SilentVoter = "leader" | "follower" | "member";
 

@@ -33,13 +33,19 @@ export interface ManagerPolicy {
 
 /** How the primary role moves to a standby. Times are in seconds. */
 export interface Failover extends ManagerPolicy {
-  /** The time until a standby serves, from the loss of the primary or from the arrival of responders. */
+  /**
+   * The time until a standby serves. It is counted from the loss of the primary or, if the failover is
+   * manual, from the arrival of responders.
+   */
   readonly takes: Distribution;
   readonly isAutomatic: boolean;
   readonly manager?: FailoverManager;
-  /** Replaces `takes` if only the database fails, so that the manager on its node keeps running. */
+  /**
+   * The failover time, instead of `takes`, if only the database fails and the failover manager on its node
+   * keeps running.
+   */
   readonly databaseTakes?: Distribution;
-  /** The longest period of writes that a standby may lack and still be promoted automatically. */
+  /** The maximum replication lag at which a standby is still promoted automatically. */
   readonly maxLag?: number;
   /** The number of standbys for which a synchronous primary waits. By default, it waits for all. */
   readonly synchronousStandbys?: number;
@@ -54,7 +60,10 @@ export interface Failover extends ManagerPolicy {
   readonly locks?: readonly Part[];
   /** The time for which a primary keeps serving without `locks`, or Infinity. */
   readonly lease: Distribution;
-  /** The time that a primary which has stopped itself takes to serve again. The default is 0. */
+  /**
+   * The time that a primary takes to serve again after it has stopped itself for lack of `locks`. The default
+   * is 0.
+   */
   readonly restart?: Distribution;
   /**
    * Whether a primary keeps serving while `needs` are unavailable, provided that it can reach every standby.
@@ -64,7 +73,7 @@ export interface Failover extends ManagerPolicy {
   readonly failureChance: number;
   /** The time that responders take to complete a failover that has failed. */
   readonly repair: Distribution;
-  /** The downtime of a planned move of the role, which loses no data. */
+  /** The downtime of a switchover, which is a planned move of the primary role that loses no data. */
   readonly switchover: Distribution;
   /**
    * The time for which the original primary must be healthy before the primary role returns to it, or
@@ -75,7 +84,10 @@ export interface Failover extends ManagerPolicy {
   readonly isFenced: boolean;
 }
 
-/** Returns what a primary needs in order to keep serving. */
+/**
+ * Returns the services and quorums that a primary needs in order to keep serving. The list is empty if its
+ * lease never expires.
+ */
 export function locksNeededByPrimary({ needs, locks = needs, lease }: Failover): readonly Part[] {
   return isNever(lease) ? [] : locks;
 }

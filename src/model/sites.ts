@@ -18,7 +18,7 @@ export function linkedSites(domains: readonly Domain[]): number[] {
   return [...new Set(domains.flatMap(({ between = [] }) => between))].sort((a, b) => a - b);
 }
 
-/** Returns whether the model has links between sites, or a datastore whose voters must be counted. */
+/** Returns whether the model has links between sites, or a datastore with `arbitration`. */
 export function hasSiteLinksOrVoters({ domains, stores }: Pick<Model, "domains" | "stores">): boolean {
   const hasVoters = stores.some((store) => store.kind !== "external" && store.arbitration !== undefined);
   return hasVoters || domains.some(({ between }) => between !== undefined);
@@ -43,7 +43,7 @@ export function siteOfDomain(domains: readonly Domain[], domain: number, sites: 
   return sites.includes(domain) ? domain : enclosingSite(domains, domains[domain].requirements, sites);
 }
 
-/** Returns the voters of a datastore that are not among its sides. */
+/** Returns the witness and the monitors of a datastore, which vote but hold no data. */
 export function tiebreakersOf({ witness, monitors }: Arbitration): Part[] {
   return witness === undefined ? [...monitors] : [witness, ...monitors];
 }
@@ -57,8 +57,8 @@ export function namedVotersOf(store: Datastore): Part[] {
 }
 
 /**
- * Returns the named voters of a datastore, and the site links whose failure can separate them. The result is
- * empty if the datastore has no `arbitration`.
+ * Returns the named voters of a datastore and all site links, whose failure could separate the voters. The
+ * result is empty if the datastore has no `arbitration`.
  */
 export function votersAndLinks({ domains }: Pick<Model, "domains">, store: Datastore): Part[] {
   if (store.kind === "external" || store.arbitration === undefined) return [];

@@ -19,8 +19,8 @@ interface KOfN {
 }
 
 /**
- * Returns the k-of-n conditions that `service` needs. These include the conditions of the quorums and
- * services that it requires, and of the store that holds its primary's lease.
+ * Returns the k-of-n conditions that must hold for `service` to be up. They include the conditions of each
+ * quorum and service that it requires, such as the lock store that holds its primary's lease.
  */
 export function needsOf(plan: SitePlan, service: number): KOfN[] {
   const { model, parts, names } = plan;
@@ -68,8 +68,8 @@ export function tightestConditionOf(
 }
 
 /**
- * Returns the indexes of the component `part` and, for a service or quorum, of all that it transitively
- * needs.
+ * Returns the component numbers of `part` and, if it is a service or quorum, of its direct and indirect
+ * dependencies.
  */
 export function partAndItsDependencies(plan: SitePlan, part: Part): number[] {
   const locks = (part.kind === "service" && failoverOf(plan.model, part.index)?.needs) || [];

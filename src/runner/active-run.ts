@@ -67,7 +67,10 @@ export interface FinishedRun {
 /** A run whose sampling method and initial size have been determined. */
 export interface PlannedRun extends CompiledScenario {
   readonly sampling: SamplingSetup;
-  /** The outages that a prescan has found, if the run is plain. */
+  /**
+   * The outages that the prescan found by forcing failures (see outage-prescan.ts). A plain run, which forces
+   * none, uses them to tell which outages it has missed.
+   */
   readonly prescanned?: readonly PrescannedOutage[];
   /** The initial number of replications. Undefined if the run was interrupted before that was determined. */
   readonly plan: Plan | undefined;
@@ -116,7 +119,7 @@ export class ActiveRun {
   /**
    * Simulates until the run has `replications` replications in total, and appends their rows to the result
    * tables, which the first call opens. Returns false if interrupted, and otherwise plans how many more
-   * replications are needed. The progress covers all of `runs`.
+   * replications are needed. The overall progress and the provisional estimates cover all of `runs`.
    */
   async advanceTo(replications: number, runs: readonly ActiveRun[] = [this]): Promise<boolean> {
     const { accumulator } = this;
@@ -170,7 +173,8 @@ export class ActiveRun {
   /**
    * Returns the finished run: the estimates plus metadata such as the replication count and timing. Also
    * saves both to the results folder, if there is one and at least one replication finished. `compared` names
-   * the services whose unseen failures have widened a difference between variants.
+   * the services for which unobserved failures widened the confidence interval of a difference between
+   * variants.
    */
   async write(compared: readonly string[] = []): Promise<FinishedRun> {
     const { accumulator, plan } = this;
@@ -353,8 +357,8 @@ async function writeEstimates(
 }
 
 /**
- * Estimates the availability so far of the first service with an SLO, or else of the first entry point or
- * service.
+ * Estimates one service's availability from the replications so far. It uses the first service with an SLO,
+ * or else the first entry point, or else the first service.
  */
 function currentAvailability(accumulator: RunAccumulator, confidence: number) {
   const { services } = accumulator.model;

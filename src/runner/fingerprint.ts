@@ -3,12 +3,14 @@ import { type Distribution, mean } from "../kernel/distributions.ts";
 import { log } from "../statistics/numerics/elementary.ts";
 import { sha256 } from "../storage/sha256.ts";
 
-/** The length of text above which a fingerprint is a hash. */
+/** The maximum length of a plain-text fingerprint. Longer text is replaced by its hash. */
 const TEXT_MAX = 200;
 
-/** Reduces plain data to a short text that is equal for equal data. */
+/** Reduces plain data to a short string, its fingerprint. Equal data yields equal fingerprints. */
 export class Fingerprint {
-  /** The means of the durations that were rounded. */
+  /**
+   * The unrounded mean of each duration that `#rounded` has described, in seconds, in the order encountered.
+   */
   readonly means: number[] = [];
   readonly #durationRatio: number | undefined;
   /**

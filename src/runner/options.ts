@@ -15,7 +15,10 @@ export interface RunnerOptions {
   readonly confidence: number;
   /** The maximum number of worker threads. */
   readonly workers: number;
-  /** The threads of a batch, already set up for this scenario. If absent, the run starts its own threads. */
+  /**
+   * The runner on the worker threads that a batch of scenarios shares, already set up for this scenario. If
+   * absent, the run starts its own threads.
+   */
   readonly runner?: PooledRunner;
   /**
    * The results folder, which must be new or empty, or contain an earlier run. If absent, nothing is written.
@@ -29,7 +32,10 @@ export interface RunnerOptions {
    * The number of replications per worker task, chosen adaptively by default. It does not affect the results.
    */
   readonly batchSize?: number;
-  /** True if no HTML report follows, so that a long replication is not replayed for its timeline. */
+  /**
+   * True if no HTML report will be written. The run then skips replaying its worst case for the timeline if
+   * the replay would be slow.
+   */
   readonly omitsReport?: boolean;
   /** Stops the run when aborted. The finished replications are written as a valid, shorter run. */
   readonly signal?: AbortSignal;

@@ -108,8 +108,8 @@ export function replan(previous: Plan, shares: readonly DecidingEstimate[]): Pla
 }
 
 /**
- * Returns the services whose precision a finished run reports. Under the default goal, they include those
- * that did not affect its size, each with the replications that it would need.
+ * Returns the services for which a finished run reports its precision. Under the default goal, this includes
+ * services that did not affect the run's size, each with the number of replications that it would need.
  */
 export function reportedServices(plan: Plan, estimates: readonly ServiceEstimates[]): readonly ServicePlan[] {
   const { goal, services, replications: done } = plan;

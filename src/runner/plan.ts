@@ -73,8 +73,8 @@ export async function initialPlan(
 }
 
 /**
- * Returns the replications that the services of `goal` need to sample their unlucky placements and lasting
- * effects. An effect that even the largest run cannot sample widens the interval instead.
+ * Returns the replications needed to sample rare harmful placements, and harm that outlasts a repair, for the
+ * services of `goal`. Harm too rare for even the largest run widens the confidence interval instead.
  */
 function leastReplicationsFor(goal: PrecisionGoal, { services }: Model, sampling: SamplingSetup): number {
   const deciding = serviceGoals(goal, services.length).map(({ index }) => index);
@@ -123,8 +123,9 @@ function firstStage(goal: PrecisionGoal, model: Model, sampling: SamplingSetup):
 }
 
 /**
- * Extends a run with the default precision goal until the upper bound on degraded time from unobserved
- * overloads is within each `degraded` SLO that can still be confirmed.
+ * Extends a run with the default precision goal until it can confirm each `degraded` SLO that is still within
+ * reach. The upper bound on degraded time from overloads that the run has not seen must fall within the SLO's
+ * limit.
  */
 export function extendForDegradedSlos(
   plan: Plan,
@@ -144,14 +145,14 @@ export function extendForDegradedSlos(
 }
 
 /**
- * The divisor of the allowed error probability. A run tests an undecided verdict repeatedly, so each test
- * uses a tenth of the usual probability.
+ * A run tests an undecided verdict repeatedly, so each test divides the allowed error probability by this
+ * number.
  */
 const LOOKS = 10;
 
 /**
- * Triples the replications of a run with the default precision goal while an SLO verdict that is based on
- * unforced years remains undecided.
+ * Triples the replications of a run with the default precision goal if an SLO verdict is undecided and rests
+ * only on the years simulated without forced failures.
  */
 export function extendForUnforcedYears(plan: Plan, accumulator: RunAccumulator, confidence: number): Plan {
   const { model, services, uncertainty, replications } = accumulator;
@@ -168,8 +169,8 @@ export function extendForUnforcedYears(plan: Plan, accumulator: RunAccumulator, 
 }
 
 /**
- * Adds replications to confirm the SLOs that limit the share of breached years or windows, and that have had
- * no breach so far. This applies only with the default precision goal.
+ * Extends a run with the default precision goal to confirm SLOs that have had no breach so far. It applies
+ * only to SLOs that limit the share of breached years or windows.
  */
 export function extendForUnbreachedSlos(plan: Plan, accumulator: RunAccumulator, confidence: number): Plan {
   const { model, services, uncertainty, replications } = accumulator;
@@ -177,7 +178,8 @@ export function extendForUnbreachedSlos(plan: Plan, accumulator: RunAccumulator,
   const { maximum } = plan.goal;
   const options = { confidence, uncertainty };
   const z = normalQuantile((1 + confidence) / 2);
-  // Without a breach, Wilson's bound is below z^2 / n, and so is the rule of three.
+  // With no breach in n replications, the Wilson upper bound and the rule of three both put the chance of a
+  // breach below z^2 / n.
   const needOf = ({ limit }: Slo): number => Math.ceil((z * z) / limit);
   const isWithinReach = (slo: Slo): boolean =>
     (slo.measure === "years" || slo.measure === "windows") &&

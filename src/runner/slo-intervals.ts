@@ -20,9 +20,9 @@ import { YEAR } from "../text/units.ts";
 import { type DecidingEstimate, isDefaultGoal, type PrecisionGoal, precisionOf } from "./precision.ts";
 
 /**
- * If no service has an SLO, the entry points and the `services` services with the most downtime decide when a
- * run stops. If the model has more services than that, each of those leaders must also have at least `share`
- * of the largest downtime.
+ * If no service has an SLO, a run's size is decided by the entry points and by up to `LEADING.services`
+ * services with the most downtime. In a model with more services than that, one of these counts only if its
+ * downtime is at least `LEADING.share` of the largest.
  */
 const LEADING = { services: 4, share: 0.01 };
 

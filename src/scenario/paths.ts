@@ -60,7 +60,10 @@ export function asMap(value: unknown): RawMap {
   return isMap(value) ? value : {};
 }
 
-/** Applies `change` to those values of `map` that are maps. */
+/**
+ * Returns a copy of `map` in which `change` has been applied to each value that is itself a map. Other values
+ * are kept.
+ */
 export function transformNestedMaps(map: RawMap, change: (value: RawMap, key: string) => unknown): RawMap {
   return Object.fromEntries(
     Object.entries(map).map(([key, value]) => [key, isMap(value) ? change(value, key) : value]),

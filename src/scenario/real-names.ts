@@ -30,7 +30,7 @@ const text = z.string().optional();
 const HOST = z.object({
   name: z.string(),
   zone: text,
-  /** For a node that is a VM, the host that ran it, named as in the estate and with its cluster prefix. */
+  /** For a Kubernetes node that is a VM, the estate's name for the host that ran it, as cluster/host. */
   on: text,
 });
 
@@ -43,7 +43,7 @@ const WORKLOAD = z.object({
   /** Set if an operator or another controller would undo a change to the workload. */
   isManaged: z.literal(true).optional(),
   /**
-   * The tool that installs the workload from configuration that is kept elsewhere, such as "Helm (release
+   * The tool that installs the workload from configuration stored outside the cluster, such as "Helm (release
    * shop)".
    */
   source: text,
@@ -65,7 +65,7 @@ const WORKLOAD = z.object({
  */
 const CLUSTER = z.object({
   name: text,
-  /** The vSphere datacenter, if another cluster has the same name. */
+  /** The cluster's vSphere datacenter. It is set only if another cluster has the same name. */
   datacenter: text,
   hosts: z.record(z.string(), HOST),
   vms: z.record(z.string(), z.array(VM)).optional(),

@@ -29,11 +29,14 @@ export interface BestSelectionOptions {
 }
 
 export interface BestResult {
-  /** The index of the best design. While several designs remain, it is the one with the lowest mean. */
+  /**
+   * The index of the best design. If several designs remain, this is the remaining design with the lowest
+   * mean.
+   */
   readonly selected: number;
   /** Whether only one design remains. It stays false if `maximum` is reached first. */
   readonly decided: boolean;
-  /** The result for each design, in design order. */
+  /** The result for each design, indexed by design number. */
   readonly designs: readonly BestDesign[];
   /** The total number of observations, over all designs, that were used in decisions. */
   readonly observations: number;

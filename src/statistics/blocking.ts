@@ -1,32 +1,33 @@
 /**
- * Corrects the Poisson model of episodes for slow repairs. An episode blocks the next one while it lasts, so
- * episodes are spread more evenly over the periods than independent ones. The correction is of first order
- * in the share of the time that is blocked.
+ * Corrects the assumption that episodes arrive as a Poisson process, which fails if repairs are slow. An
+ * episode prevents (blocks) the next one while it lasts, so episodes are spread more evenly over periods,
+ * such as years, than independent arrivals. The correction is of first order in the blocked share of the
+ * time.
  */
 import type { Episodes } from "./periods.ts";
 
 /**
- * Blocking is ignored if both the mean episode and all episodes together block less than this share of a
- * period.
+ * Blocking is ignored if the mean time blocked per episode and the total time blocked per period are both
+ * below this share of a period.
  */
 const NEGLIGIBLE = 0.002;
 
 /**
- * The largest blocked share that is corrected in full. Beyond it, the correction would give negative
- * probabilities.
+ * The largest blocked share of the time that the correction uses. A larger share is scaled down to this
+ * value, because it would give negative probabilities.
  */
 const SHARE_MAX = 0.1;
 
 /**
- * The relative error of the correction per unit of blocked share, which comes from the omitted higher-order
- * terms.
+ * The relative error of the correction is estimated as this factor times the blocked share of the time. The
+ * error comes from the omitted higher-order terms.
  */
 const ERROR_PER_SHARE = 3;
 
 /**
- * Adds to each of `episodes` its dead time, during which no other episode can start, unless that is
- * negligible. The dead time is the entry in `lengths` plus `tail`. These times and the observed time
- * `periods` are in units of one period, such as a year.
+ * Returns `episodes` with the correction for their dead time, during which no other episode can start, or
+ * unchanged if that time is negligible. Episode i has the dead time `lengths[i]` + `tail`. These times and
+ * the total observed time, `periods`, are measured in periods, such as years.
  */
 export function withDeadTime(
   episodes: Episodes,
@@ -35,7 +36,8 @@ export function withDeadTime(
   periods: number,
 ): Episodes {
   const { weights } = episodes;
-  // `halfChance` is half the probability, 2 t - t^2, that two random times in a period are less than t apart.
+  // Two random times in a period are less than t apart with probability 2 t - t^2. `halfChance` returns half
+  // of that probability.
   const halfChance = (time: number): number => time * (1 - time / 2);
   const blocked = lengths.map((length) => halfChance(Math.min(1, length + tail)));
   const count = weights.reduce((sum, weight) => sum + weight, 0);

@@ -16,7 +16,7 @@ import {
 } from "./selection.ts";
 
 export interface CheapestSelectionOptions {
-  /** The number of designs, at least 1. They are numbered from 0 in ascending order of cost. */
+  /** The number of designs, at least 1. The designs are numbered from 0 in ascending order of cost. */
   readonly designs: number;
   /**
    * The objective: a design meets it if the mean of its observations is at most this value. It must be
@@ -44,12 +44,12 @@ export interface CheapestResult {
   /** The index of the cheapest design found to meet the limit, or undefined if there is none. */
   readonly selected: number | undefined;
   /**
-   * Whether every design that is cheaper than the selected one (or every design, if none is selected) was
-   * found to exceed the limit on its mean. It stays false if a design is still undecided after `maximum`
-   * observations.
+   * Whether every design cheaper than the selected one was found to have a mean above the limit. If no design
+   * is selected, this must hold for all designs. It stays false if a design is still undecided after
+   * `maximum` observations.
    */
   readonly decided: boolean;
-  /** The result for each design, in design order. */
+  /** The result for each design, indexed by design number. */
   readonly designs: readonly CheapestDesign[];
   /** The total number of observations, over all designs, that were used in decisions. */
   readonly observations: number;
@@ -99,7 +99,7 @@ export class CheapestSelection implements Selection {
   readonly #judgedBy: number[];
   readonly #limit: number;
   readonly #tolerance: number;
-  /** The allowed probability of wrongly deciding whether one candidate design meets its SLOs. */
+  /** The allowed probability, for each design, of wrongly deciding whether it meets the limit. */
   readonly #error: number;
   readonly #maximum: number;
   readonly #isMetByZeros: CheapestSelectionOptions["isMetByZeros"];

@@ -1,7 +1,7 @@
 /**
- * Confidence intervals for clustered observations, based on the Korn-Graubard effective sample size. The
- * clusters have equal size, such as the years of one replication. Different clusters are independent, but
- * observations within one are not, because hardware ages and outages can span New Year.
+ * Confidence intervals for observations that come in equally sized groups (sampling clusters), based on the
+ * Korn-Graubard effective sample size. For example, the years of one replication form a cluster. Clusters are
+ * independent, but the years within a cluster are not, because hardware ages and outages can span New Year.
  */
 import { normalQuantile, studentQuantile } from "./distributions.ts";
 import { checkConfidence, type Interval } from "./interval.ts";

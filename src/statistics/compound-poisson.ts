@@ -6,7 +6,7 @@
 
 /**
  * The number of cells in the grid on which a compound Poisson distribution is computed. Sums are accurate to
- * about half a cell, and one distribution costs CELLS^2 / 2 operations.
+ * about half a cell, and one distribution costs GRID_CELLS^2 / 2 operations.
  */
 export const GRID_CELLS = 500;
 
@@ -16,13 +16,15 @@ export const GRID_CELLS = 500;
  */
 const RATE_MAX = 500;
 
-/** Smaller probabilities count as 0, because arithmetic near the limit of floating point is very slow. */
+/**
+ * Probabilities below this value count as 0, because floating-point arithmetic is very slow near underflow.
+ */
 const NEGLIGIBLE = 1e-250;
 
 /**
- * The input of a compound Poisson sum. An event of size `amounts[i]` is expected `counts[i]` times in
- * `periods` periods, such as years. Counts for the same size are added together. A negative count is a
- * correction that lowers this total.
+ * The input of a compound Poisson sum. An event of size `amounts[i]` is expected `counts[i]` times during an
+ * observed time of `periods` periods, such as years. Counts for the same size are added together, so a
+ * negative count is a correction that lowers the count for its size.
  */
 export interface ExpectedAmounts {
   readonly amounts: Float64Array;
@@ -45,8 +47,8 @@ export function compoundPoissonMasses(
 ): Float64Array {
   const jumps = logGeneratingFunction(amounts, counts, periods, upTo);
   if (blocked !== undefined) {
-    // Exclude pairs of events that are too close together to both occur, by subtracting the product of two
-    // power series.
+    // Correct for blocking, which rules out pairs of events that are too close together. The term for these
+    // pairs is a product of two power series, and is subtracted from `jumps`.
     const times = counts.map((count, i) => count * blocked[i]);
     const pairs = convolve(logGeneratingFunction(amounts, times, periods, upTo), jumps);
     for (let cell = 0; cell <= GRID_CELLS; cell++) jumps[cell] -= pairs[cell];

@@ -36,8 +36,8 @@ export function studentQuantile(probability: number, degreesOfFreedom: number): 
 }
 
 /**
- * The most degrees of freedom for which the chi-square quantile is computed exactly. Beyond it, the series
- * needs too many terms.
+ * The largest number of degrees of freedom for which the chi-square quantile is computed exactly. Beyond it,
+ * the series for the incomplete gamma function needs too many terms.
  */
 const chiSquareExactMax = 4000;
 

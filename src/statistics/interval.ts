@@ -16,8 +16,8 @@ export interface Interval {
   /** The statistical method, such as "skewness-adjusted t (Hall 1992)". */
   readonly method: string;
   /**
-   * Machine-readable caveats about the interval, in alphabetical order. They repeat the parts of `method`
-   * that decisions depend on.
+   * Machine-readable caveats about the interval, in alphabetical order. `method` states the same caveats in
+   * words, but code should test this list.
    */
   readonly qualifiers?: readonly IntervalQualifier[];
   /**

@@ -27,8 +27,8 @@ export interface PValues {
    */
   readonly chance: number;
   /**
-   * The min-p adjusted p-value: the share of samples in which any statistic is at least as extreme as this
-   * one.
+   * The p-value adjusted for multiple testing (min-p): the share of samples in which any statistic is at
+   * least as extreme as this statistic's observed value.
    */
   readonly chanceOfAny: number;
 }

@@ -31,15 +31,18 @@ export function complementInterval(interval: Interval): Interval {
   };
 }
 
-/** The least downtime that matters unless an SLO allows less, in seconds per year. */
+/**
+ * The smallest downtime that counts as significant, in seconds per year. Less downtime matters only if an
+ * SLO's error budget is below this value.
+ */
 export const DOWNTIME_FLOOR = 1;
 
-/** The share of an error budget that is too small to affect a decision. It is an assumption. */
+/** Downtime below this share of an error budget is assumed to be too small to affect a decision. */
 export const NEGLIGIBLE_BUDGET_SHARE = 0.01;
 
 /**
- * Returns the downtime per year, in seconds, that is negligible for a service whose error budget is `budget`
- * seconds per year. The result is at least `DOWNTIME_FLOOR`, which also applies if there is no budget.
+ * Returns the downtime below which a service's downtime is negligible, given its error `budget`. Both are in
+ * seconds per year. The result is at least `DOWNTIME_FLOOR`, and equals it if there is no budget.
  */
 export function negligibleDowntime(budget: number | undefined): number {
   return Math.max(DOWNTIME_FLOOR, NEGLIGIBLE_BUDGET_SHARE * (budget ?? 0));

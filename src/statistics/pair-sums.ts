@@ -8,8 +8,8 @@ import { studentQuantile } from "./distributions.ts";
 import { checkConfidence, clampInterval, type Interval } from "./interval.ts";
 
 /**
- * Running sums over replications for the ratio `part` / `whole`: the totals of both, of their squares and of
- * their products.
+ * Running sums over replications for estimating the ratio `part` / `whole`: the sums of the parts, the
+ * wholes, their squares and their products.
  */
 export interface PairSums {
   /**

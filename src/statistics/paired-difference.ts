@@ -7,15 +7,15 @@ import { smallestIntegerWhere } from "./replications-needed.ts";
 import { signedMeanInterval, signedMeanMargins, signedMomentsOf } from "./signed-mean-interval.ts";
 
 /**
- * The outcome for the second variant relative to the first, where lower values are better. `alike` means that
- * they were identical in every replication.
+ * Whether the second variant is better or worse than the first, where lower values are better. `alike` means
+ * that the variants gave identical results in every replication.
  */
 export type Verdict = "better" | "worse" | "undecided" | "alike";
 
 export interface PairedDifference {
   /**
-   * The mean of the second variant minus the first, in the unit of the values. The interval is unbounded if
-   * no replication differs.
+   * The mean difference between the variants (second minus first), in the unit of the values. The interval is
+   * unbounded if the variants agree in every replication.
    */
   readonly difference: Interval;
   /** The number of replications in which the two variants differ. */
@@ -38,8 +38,8 @@ export interface PairedDifference {
 }
 
 /**
- * The probability with which the suggested number of replications decides a comparison, if the difference is
- * as estimated.
+ * The target probability that the suggested number of replications decides a comparison, assuming that the
+ * true difference equals the estimate.
  */
 const assurance = 0.9;
 

@@ -91,7 +91,10 @@ const ROUNDING = 1e-12;
  */
 const STEP_SHARE = 0.02;
 const STEP_MIN = 1e-6;
-/** The relative distance from a step at which the grid is accurate again. */
+/**
+ * The relative distance from a step in the cumulative distribution function beyond which the grid is
+ * accurate. It corresponds to five grid cells.
+ */
 const STEP_REACH = 5 / GRID_CELLS;
 
 const METHOD = "put together from episodes as they come at random, delta method on the logit";
@@ -105,8 +108,8 @@ export class Periods {
   readonly #highest: number;
   readonly #shares = new Map<number, PeriodCdfs>();
   /**
-   * The same distribution with the correction for blocking reduced by its uncertainty, `doubt`. The
-   * difference between the two distributions widens the confidence intervals.
+   * A second estimator with a weaker blocking correction, scaled by 1 - `doubt` (its relative uncertainty).
+   * The difference between the two estimators widens the confidence intervals.
    */
   readonly #doubted: Periods | undefined;
 
@@ -130,8 +133,8 @@ export class Periods {
   upTo(level: number, confidence: number): Interval {
     const smooth = this.#smoothUpTo(level, confidence);
     if (!this.#hasStepAt(level)) return smooth;
-    // The distribution has a step near `level`, and the grid cannot tell on which side. The interval
-    // therefore covers the values on both sides.
+    // The distribution has a step near `level`, and the grid is too coarse to tell whether the step is above
+    // or below `level`. The interval therefore covers both cases.
     const [below, above] = [1 - STEP_REACH, 1 + STEP_REACH].map((factor) =>
       this.#smoothUpTo(factor * level, confidence),
     );
@@ -159,8 +162,8 @@ export class Periods {
     // from. The rule of three (about 3 / replications at 95 % confidence) then gives the interval's width.
     const unseen = unvaryingInterval(0, this.#data.replications, confidence).upper;
     if (share > 1 - ROUNDING) {
-      // A period without an outage has a downtime below any positive `level`. The lower bound on the share of
-      // such periods, which importance sampling estimates, is therefore also a lower bound here.
+      // A period without an outage is within any positive `level`. The share of such periods, which
+      // importance sampling estimates, can therefore raise the lower confidence bound.
       const withoutOutage = level > 0 ? this.#smoothUpTo(0, confidence).lower : 0;
       return this.#interval(1, Math.max(1 - unseen, withoutOutage), 1, confidence);
     }
@@ -269,7 +272,7 @@ export class Periods {
   }
 }
 
-/** Returns the proportion whose logit is that of `share` plus `shift`. */
+/** Adds `shift` to the logit of `share`, and converts the result back to a proportion. */
 function shiftLogit(share: number, shift: number): number {
   if (shift === Number.NEGATIVE_INFINITY) return 0;
   if (shift === Number.POSITIVE_INFINITY) return 1;

@@ -1,15 +1,18 @@
 /** The minimum number of replications in a pilot run. */
 const pilotReplicationsMin = 30;
-/**
- * The minimum number of replications in a pilot run in which the measured quantity, such as downtime, is not
- * zero.
- */
+/** The minimum number of pilot replications with a nonzero result, such as some downtime. */
 const pilotNonZeroMin = 10;
 
-/** The maximum ratio of a run's replications to those of the pilot run that planned it. */
+/**
+ * The main run may have at most this many times as many replications as its pilot. A longer run needs a
+ * larger pilot.
+ */
 const runPerPilotMax = 10;
 
-/** The initial number of pilot replications. The pilot doubles from here, so its possible sizes are fixed. */
+/**
+ * The initial number of pilot replications. A pilot grows only by doubling, so its possible sizes are 64,
+ * 128, 256 and so on.
+ */
 const pilotSizeFirst = 64;
 
 /**
@@ -31,8 +34,8 @@ export function pilotIsEnough(pilot: Float64Array, plannedReplications = 0): boo
 
 /**
  * Returns the next pilot size above `current` (64, 128, 256, ...), or undefined if that would exceed `cap`.
- * Outages are then too rare to plan a run from a pilot, so the caller runs as many replications as it can
- * afford and reports the resulting interval.
+ * Undefined means that outages are too rare to plan a run from a pilot. The caller then runs as many
+ * replications as it can afford and reports the resulting interval.
  */
 export function nextPilotSize(current: number, cap: number): number | undefined {
   let size = pilotSizeFirst;

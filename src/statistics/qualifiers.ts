@@ -21,7 +21,7 @@ export function withIntervalQualifier(
   return {
     ...interval,
     method: `${interval.method}; ${clause}`,
-    // Sort the qualifiers, so that an interval equals the one that is read back from a file.
+    // Sort the qualifiers, so that their order matches the order in an interval read back from a file.
     qualifiers: [...new Set([...(interval.qualifiers ?? []), qualifier])].sort(),
   };
 }

@@ -1,5 +1,6 @@
 /**
- * Two-stage sample size determination: a pilot run decides how many replications reach a relative precision.
+ * Two-stage sample size determination: a pilot run decides how many replications are needed to reach a given
+ * relative precision.
  */
 import { studentQuantile } from "./distributions.ts";
 import { checkConfidence } from "./interval.ts";

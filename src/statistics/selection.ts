@@ -38,7 +38,7 @@ const firstStage = 100;
  */
 const stageMin = 50;
 /**
- * The fraction by which the sample grows between two checks of whether a best design can be chosen. It always
+ * The fraction by which a design's sample grows between two consecutive attempts to decide. The sample always
  * grows by at least `stageMin` observations.
  */
 const growth = 0.1;
@@ -90,7 +90,10 @@ export interface Evidence {
   readonly observations: number;
   /** The sample variance of the observations. */
   readonly variance: number;
-  /** The largest absolute value observed so far in any of the designs (alternatives) being compared. */
+  /**
+   * The largest absolute observation so far, across all designs. If designs are compared in pairs, the
+   * observations are their paired differences.
+   */
   readonly largest: number;
 }
 

@@ -1,4 +1,7 @@
-/** Sums that add from left to right. The order is part of the results, because it decides the rounding. */
+/**
+ * Summation helpers that always add from left to right. The order must not change, because it determines the
+ * rounding and thus the exact results.
+ */
 
 export function sum(values: ArrayLike<number>): number {
   let total = 0;

@@ -3,8 +3,8 @@ import { normalQuantile } from "./distributions.ts";
 import { checkConfidence, checkNotEmpty, type Interval } from "./interval.ts";
 
 /**
- * A Kaplan-Meier curve, with one entry for each time at which a duration ended. Survival is 1 before the
- * first.
+ * A Kaplan-Meier curve, with one entry for each event time (a time at which an uncensored duration ended).
+ * Survival is 1 before the first event time.
  */
 export interface SurvivalCurve {
   /** The event times in ascending order, in the unit of the durations. */
@@ -14,8 +14,8 @@ export interface SurvivalCurve {
   /** The number of durations that ended at each event time. */
   readonly events: Float64Array;
   /**
-   * The estimated share of durations that exceed each event time. `lower` and `upper` are its pointwise
-   * bounds.
+   * For each event time, the estimated share of durations that exceed it. `lower` and `upper` hold the
+   * pointwise confidence bounds of that share.
    */
   readonly survival: Float64Array;
   readonly lower: Float64Array;

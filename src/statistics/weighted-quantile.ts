@@ -81,8 +81,8 @@ export function distinct(values: Float64Array): Float64Array {
 }
 
 /**
- * Returns the weighted percentiles of `values` in ascending order. A value is included, once, if its weight
- * takes the cumulative weight past a whole percent of the total.
+ * Returns the values at the weighted percentiles of `values`, in ascending order. A value whose weight spans
+ * several whole percents of the total weight appears only once.
  */
 export function weightedPercentiles(values: Float64Array, weights: Float64Array): number[] {
   const percent = weights.reduce((sum, weight) => sum + weight, 0) / 100;

@@ -1,6 +1,6 @@
 /**
- * Patches the Arrow library, on import, to reject a metadata list that claims to be longer than the IPC
- * message that contains it. Unpatched, the library trusts the length and reads zeros past the end, so a few
+ * Importing this module patches the Arrow library to reject a metadata list whose stated length exceeds the
+ * size of its IPC message. Unpatched, the library trusts the length and reads zeros past the end, so a few
  * damaged bytes can claim two billion columns and exhaust memory.
  */
 import { Field } from "apache-arrow/fb/field";

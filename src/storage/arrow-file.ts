@@ -93,8 +93,8 @@ function sameFields(schema: Schema, other: Schema): boolean {
 }
 
 /**
- * Writes each chunk to the file immediately. The queue of apache-arrow has no backpressure and would fill
- * memory.
+ * An output sink that writes each chunk straight to the file. The default queue of apache-arrow has no
+ * backpressure and would fill memory.
  */
 class FileSink extends AsyncByteQueue {
   readonly #file: AtomicFile;

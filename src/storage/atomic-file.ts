@@ -9,9 +9,9 @@ const BUFFER_SIZE = 1 << 18;
 const TEMPORARY = /\.[0-9a-f]{8}\.tmp$/;
 
 /**
- * A file that is written under a new temporary name and renamed once it is fully on disk, so that writes
- * never follow a symbolic link. Every failure throws a ResultsError and leaves an existing file unchanged.
- * Call `abort` to remove the temporary file.
+ * A file that is written under a fresh temporary name and renamed once it is fully on disk. Because the name
+ * is fresh, writes never follow a symbolic link. Every failure throws a ResultsError and leaves an existing
+ * file unchanged. Call `abort` to remove the temporary file.
  */
 export class AtomicFile {
   readonly path: string;
@@ -122,8 +122,8 @@ export function syncFolder(folder: string): void {
 }
 
 /**
- * Returns the name that a temporary file of `AtomicFile` gets when it is renamed. Any other file name is
- * returned unchanged.
+ * Strips the suffix that `AtomicFile` adds to a temporary file's name, which gives the file's final name. Any
+ * other file name is returned unchanged.
  */
 export function finalName(name: string): string {
   return name.replace(TEMPORARY, "");

@@ -15,7 +15,10 @@ export function crc32(contents: Iterable<Uint8Array>): number {
   return checksum;
 }
 
-/** Continues the CRC-32 `checksum` over `bytes`. It replaces `zlib.crc32` in Node 21 to 22.1. */
+/**
+ * Updates the running CRC-32 `checksum` with `bytes`. It is the fallback for Node 21 to 22.1, which lack
+ * `zlib.crc32`.
+ */
 export function portableCrc32(bytes: Uint8Array, checksum: number): number {
   let remainder = ~checksum;
   for (let i = 0; i < bytes.length; i++) {

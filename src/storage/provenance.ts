@@ -9,9 +9,9 @@ import { ResultsError } from "./results-error.ts";
 export const STORED_FORMAT = 14;
 
 /**
- * A counter of changes to the engine's results. Increment it in every commit after which any scenario and
- * seed produce different numbers, and update the stored answers (docs/contributing/testing.md). Replications
- * from different engine versions are never mixed.
+ * The version of the simulation's behavior. Increment it in every commit that changes the results for any
+ * scenario and seed, and update the stored answers (docs/contributing/testing.md). Replications from
+ * different engine versions are never mixed.
  */
 export const ENGINE_VERSION = 80;
 

@@ -10,11 +10,17 @@ import {
 } from "../tables/table.ts";
 import { damagedFileError } from "./results-error.ts";
 
-/** A table read from a file, as typed arrays in which null is NaN or -1, just as when it was written. */
+/**
+ * A table or record batch that was read from a file, with one typed array per column. As in writing, null is
+ * NaN in `float64` columns and -1 in `int32` and `name` columns.
+ */
 export interface ReadTable<T extends Table> {
   readonly rows: number;
   readonly columns: ColumnsOf<T>;
-  /** The list of strings that each dictionary-encoded (`name`) column indexes, keyed by column name. */
+  /**
+   * For each dictionary-encoded column (type `name`), the list of strings that its values index. The keys are
+   * the column names.
+   */
   readonly names: Readonly<Record<string, readonly string[]>>;
   readonly metadata: Readonly<Record<string, string>>;
 }

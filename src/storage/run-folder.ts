@@ -44,7 +44,7 @@ export const ADVISED_LOG_FILE = "advised-outages.csv";
  */
 export const SIZED_FILES = { scenario: "sized.yaml", log: "sized-outages.csv" };
 export const REPORT_FILE = "report.html";
-/** The name under which `quorate report` keeps the report of an older release when it writes a new one. */
+/** The name given to a report from an older release when `quorate report` replaces it with a new one. */
 export const ORIGINAL_REPORT_FILE = "report-original.html";
 /**
  * The subfolder for work in progress: checkpoints, the request.json of the run they belong to, lock files and
@@ -52,7 +52,7 @@ export const ORIGINAL_REPORT_FILE = "report-original.html";
  */
 export const UNFINISHED_FOLDER = "unfinished";
 
-/** The table with the points of a sweep. Its columns depend on the swept parameters. */
+/** The table with the designs of a sweep. Its columns depend on the swept parameters. */
 export const SWEEP_FILE = "sweep.arrow";
 
 /** The file that keeps the replications of a finished sweep. Only `quorate resume` reads it. */

@@ -21,7 +21,10 @@ import { ENGINE_VERSION, STORED_FORMAT } from "./provenance.ts";
  */
 export interface TableSchema {
   readonly schema: Schema;
-  /** The dictionaries by column position, with undefined for columns that hold no names. */
+  /**
+   * The dictionary of each column, indexed by column position. The entry is undefined for a column that is
+   * not dictionary-encoded.
+   */
   readonly names: readonly (NameDictionary | undefined)[];
 }
 
@@ -41,9 +44,9 @@ export interface NameDictionary {
 const VERSIONS = { format: String(STORED_FORMAT), engine: String(ENGINE_VERSION) };
 
 /**
- * Builds the Arrow schema of a table. Its metadata is `table`, `description`, `units` (JSON by column), the
- * entries of `metadata` in order, `format` and `engine`. Each field carries its description and unit. Throws
- * if a dictionary is missing.
+ * Builds the Arrow schema of a table. The schema's metadata keys are, in order: `table`, `description`,
+ * `units` (JSON by column), the keys of `metadata`, `format` and `engine`. Each field carries its description
+ * and unit. Throws if a dictionary is missing.
  */
 export function tableSchema(
   table: Table,

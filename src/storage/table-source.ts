@@ -13,7 +13,10 @@ import { arrowColumn } from "./arrow-column.ts";
 import { damagedFileError } from "./results-error.ts";
 import { fieldOf } from "./table-schema.ts";
 
-/** A column as its file describes it, whether or not this version of quorate knows the table. */
+/**
+ * The description of a column as read from an Arrow file. It is available even if this version of quorate
+ * does not know the table.
+ */
 export interface FileColumn {
   readonly name: string;
   readonly type: ColumnType;
@@ -36,8 +39,8 @@ export interface TableSource {
 }
 
 /**
- * Returns the position of the column `name` in `source`. Throws a ResultsError if no such column has one of
- * `types`.
+ * Returns the position of the column `name` in `source`. Throws a ResultsError if the column is missing or
+ * its type is not one of `types`.
  */
 export function positionOf(source: TableSource, name: string, ...types: readonly ColumnType[]): number {
   const position = source.columns.findIndex((column) => column.name === name && types.includes(column.type));

@@ -27,7 +27,7 @@ export class ColumnLog<T extends Table> {
   private capacity: number;
   private rows = 0;
 
-  /** `capacity` is the number of rows to hold before the first doubling. */
+  /** Creates an empty log whose arrays initially have room for `capacity` rows. */
   constructor(table: T, capacity = 256) {
     if (!Number.isInteger(capacity) || capacity < 1)
       throw new RangeError(`capacity ${capacity} is not positive`);

@@ -33,7 +33,10 @@ export interface Column {
   readonly missing?: number;
   /** All values that a `name` column can hold, if they are known in advance. */
   readonly values?: readonly string[];
-  /** The type with which a float64 column is stored in the file, if all its values are whole numbers. */
+  /**
+   * If set, this `float64` column is stored in the file as `uint32`. All its values must then be whole
+   * numbers.
+   */
   readonly storedAs?: "uint32";
 }
 

@@ -36,8 +36,8 @@ const HEADER_WITHIN = 20;
 
 /**
  * Parses CSV text whose header is the first line that `isHeader` accepts. If no line near the top qualifies,
- * the result has the first non-empty line as its header, and no rows. A text with more than `limit.rows` rows
- * below the header gives a problem with `limit.message`, before any row is stored.
+ * the result has the first non-empty line as its header, and no rows. If more than `limit.rows` rows follow
+ * the header, it returns a `CsvProblem` with `limit.message` before storing any row.
  */
 export function parseCsv(
   text: string,
@@ -88,7 +88,7 @@ export function walkCsv(
   return header ?? noHeader;
 }
 
-/** Returns the text of the valid cell that begins at `offset`. */
+/** Returns the unquoted text of the cell that begins at `offset`. The cell must be syntactically valid. */
 export function cellAt(text: string, offset: number, separator: string): string {
   if (text[offset] === '"') return text.slice(offset + 1, closingQuote(text, offset)).replaceAll('""', '"');
   return text.slice(offset, endOfBareCell(text, offset, separator)).trim();
@@ -122,13 +122,13 @@ function lineBreaksIn(text: string, start: number, end: number): number {
 }
 
 /**
- * Returns the offset of the non-empty row number `index`, counted from 0 at the offset `start`. Returns
- * undefined if the text ends or is invalid before that row.
+ * Skips `index` non-empty rows from the offset `start`, and returns the offset of the next non-empty row.
+ * Returns undefined if the text ends or is invalid before that row.
  */
 function offsetOfRow(text: string, start: number, separator: string, index: number): number | undefined {
   if (lineBreaksIn(text, start, text.length) < index) return undefined;
-  // `simpleRow` matches a line that begins with text and has only simple quotes. Skipping such lines is much
-  // faster than parsing their cells.
+  // `simpleRow` matches a line that begins with text and has either no quotes, or only quoted cells without
+  // escaped quotes or line breaks. Skipping such lines is much faster than parsing their cells.
   const simpleRow = /\w[^"\r\n]*(?:\r\n?|\n)|"\w[^"\r\n]*"(?:[,;\t|]"[^"\r\n]*"){0,500}(?:\r\n?|\n)/y;
   let count = 0;
   for (let at = start; at < text.length; ) {

@@ -1,5 +1,5 @@
 /**
- * Matches the spellings of a host name. Two names denote the same host if, ignoring case, one is the other
+ * Determines which host names refer to the same host. Two names match if, ignoring case, one is the other
  * with more of its DNS domain: esx07, ESX07, esx07.corp and esx07.corp.example.com. The time taken is linear
  * in the total length of the names.
  */
@@ -16,10 +16,10 @@ interface LabelNode {
 }
 
 /**
- * Returns a function that lists the names in `known` that a host name may denote. The list has several
- * entries if the name is ambiguous, as with an esx07 at each of two sites. Only the closest matches are
- * listed, in this order of preference: exact, differing only in case, longer (`esx07.example.com` for
- * `esx07`), and shorter (the reverse).
+ * Returns a function that looks up a host name in `known`. It returns several matches if the name is
+ * ambiguous, as with an esx07 at each of two sites. Only the closest matches are returned, in this order of
+ * preference: exact, differing only in case, more fully qualified (`esx07.example.com` for `esx07`), and less
+ * fully qualified.
  */
 export function hostFinder(known: Iterable<string>): (name: string) => readonly string[] {
   const names = new Set(known);

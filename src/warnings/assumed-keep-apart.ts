@@ -11,8 +11,8 @@ import type { ScenarioFinding } from "./warning.ts";
 
 /**
  * Warns about hard placement rules that leave no eligible host for a restart. If the cluster lets restarts
- * violate such a rule, it warns only if that behavior comes from the assumed default of `keepApart`, and not
- * from the user's own setting.
+ * violate such rules, it warns only if that is due to the assumed default of `keepApart` rather than the
+ * user's own setting.
  */
 export function restartBlockingRuleWarnings({ scenario, values }: Resolved, model: Model): ScenarioFinding[] {
   const ignoring = model.clusters

@@ -56,9 +56,9 @@ const KINDS_MAX = 4;
 const PLACEMENTS = 4;
 
 /**
- * Returns, for each cluster, the effect of losing its largest host, or the worst of several equally large
- * ones. The entry is undefined if the cluster has no instances, or fewer than two hosts that are physical
- * or Kubernetes nodes.
+ * Returns, for each cluster, the effect of losing its host with the most memory, or the worst effect if
+ * several hosts tie. Hosts that are VMs count only in Kubernetes clusters. The entry is undefined if the
+ * cluster has no instances or fewer than two hosts that count.
  */
 export function largestLosses(model: Model): (HostLoss | undefined)[] {
   const largest = model.clusters.map((cluster) => largestOf(model, cluster));
@@ -111,8 +111,8 @@ function worstLosses(model: Model, largest: readonly (readonly number[])[]): (Ho
 
 /**
  * Returns the hosts with the most memory, with one representative of each kind and at most `KINDS_MAX` in
- * all. Hosts are of the same kind if they have the same CPUs and hard placement rules confine equally many
- * instances to them. Hosts with the most confined instances come first.
+ * all. Two hosts are of the same kind if they have the same CPUs and the same count from `confinedInstances`.
+ * Hosts with the highest count come first.
  */
 function largestOf(model: Model, cluster: Cluster): number[] {
   const { hosts } = model;

@@ -28,7 +28,7 @@ const NESTED_SAMPLE = 400;
  */
 export function noFailoverMemoryWarnings({ clusters }: Scenario, model: Model): ScenarioFinding[] {
   const points = new SinglePoints(model);
-  // Equal losses are ordered by nesting depth, so that a host precedes its rack, and then by name.
+  // Losses of equal memory are ordered innermost first, so that a host precedes its rack, and then by name.
   const depthOf = (point: FailurePoint) => {
     const host = model.hosts[point - model.domains.length];
     return host === undefined

@@ -18,8 +18,8 @@ export function guessedQuorumKindWarnings(
   // and `primary`.
   if (legacy !== undefined) return [];
   const written = new Set(values.flatMap(({ path, origin }) => (origin === "set by you" ? [path] : [])));
-  // Collect the management planes that are Kubernetes, and so really run on etcd: those that detect host
-  // failures or manage pods.
+  // Collect the names of the management planes that are Kubernetes API servers, which really do run on etcd.
+  // A management plane counts as one if it detects host failures or manages pods.
   const apiServers = model.clusters.flatMap(({ nodes, recovery, management }) => {
     const service = model.services[management];
     const isKubernetes = nodes !== undefined || recovery.detection === "management";
@@ -29,8 +29,8 @@ export function guessedQuorumKindWarnings(
     Object.entries(quorum).flatMap(([name, { members, hangsWithHost, isStacked }]): ScenarioFinding[] => {
       const memberNames = members.flatMap(({ names }) => names);
       const names = [name, service, ...memberNames];
-      // Skip a quorum without `hangsWithHost`. That flag is set only for quorums of no known kind that no
-      // platform declares, which are the ones whose timings are guessed.
+      // Skip a quorum without `hangsWithHost`, because its timings are not guessed. The flag is set only if
+      // the quorum is of no known kind and is not declared by a platform.
       if (!hangsWithHost || isStacked || written.has(pathText(["services", service, "election-timeout"])))
         return [];
       const suggestsEtcd = apiServers.includes(service) || names.some((each) => ETCD_NAME.test(each));

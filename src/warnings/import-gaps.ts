@@ -1,6 +1,6 @@
 /**
- * Finds the import gaps that the user has neither resolved nor accepted, and the services that each gap
- * affects.
+ * Finds the open import gaps and the services that each one affects. A gap is information that an import
+ * could not read or had to assume. It is open until the user supplies the information or accepts the gap.
  */
 
 import { dependenciesOf } from "../model/causes/software.ts";
@@ -175,7 +175,7 @@ export function unknownGapWarnings(resolved: Resolved): ScenarioFinding[] {
 
 /**
  * Returns all key paths that the dotted `pattern` stands for, starting at `from`. A `*` expands to every key
- * that `written` has at that position, and a step that lists alternatives expands to each of them.
+ * that `written` has at that position, and `a|b` expands to both `a` and `b`.
  */
 function pathsOf(written: RawMap, pattern: string, from: KeyPath = []): KeyPath[] {
   return pattern

@@ -38,8 +38,8 @@ function placesWithNeeds({ services = {}, domains = {} }: Scenario): ScenarioFin
 function undrained({ changes, hosts, clusters }: Model): ScenarioFinding[] {
   return changes.flatMap(({ name, stages }): ScenarioFinding[] => {
     const restarted = new Set(stages.flatMap(({ kind, subjects }) => (kind === "instance" ? subjects : [])));
-    // Look for a nested host in a restarted VM. Nodes of a cluster with `platform: kubernetes` are exempt,
-    // because they are drained before their VMs restart.
+    // Look for a nested host that runs in one of the restarted VMs. Nodes of a cluster with `platform:
+    // kubernetes` are exempt, because they are drained before their VMs restart.
     const inner = hosts.find(
       ({ nestedIn, cluster }) =>
         nestedIn !== undefined && restarted.has(nestedIn) && clusters[cluster].kubernetes === undefined,

@@ -126,7 +126,7 @@ function namesIn(path: KeyPath): { part: string; failure: string } {
 }
 
 const DRAWS = 1000;
-/** The probability up to which an event is treated as never happening. */
+/** An event with at most this probability is treated as never happening. */
 const NEGLIGIBLE_CHANCE = 0.01;
 
 /**

@@ -1,4 +1,7 @@
-/** Warns about the paths of `--set` and of the library's `with` that are valid, but probably misspelled. */
+/**
+ * Warns about override paths that are valid, but probably misspelled. Overrides come from `--set` or from the
+ * `with` method of the library API.
+ */
 import { ScenarioError } from "../scenario/index.ts";
 import { type Resolved, readWithOverrides } from "../scenario/load/load.ts";
 import { type SettingEffect, settingEffect } from "./setting-effects.ts";

@@ -30,8 +30,8 @@ export function controlPlaneHostWarnings({ clusters }: Scenario, model: Model): 
   return model.clusters.flatMap((cluster): ScenarioFinding[] => {
     const spec = clusters[cluster.name];
     if (!spec.isSelfManaged || controllerGroupNames(spec).length > 0) return [];
-    // Witness hosts are not reported, because it is the scenario and not the control plane that keeps
-    // instances off them.
+    // Witness hosts are not reported. They run no instances because the scenario says so, not because the
+    // control plane reserves them.
     const open = new Set([...hostsForInstances(model, cluster), ...(cluster.witnesses ?? [])]);
     const quorumHosts = new Set(managementQuorumHosts(model, cluster));
     const taken = cluster.hosts.filter((host) => !open.has(host) && quorumHosts.has(host));

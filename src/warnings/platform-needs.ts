@@ -12,7 +12,10 @@ import { grouped } from "../text/format/grouped.ts";
 import { capacityOf } from "./capacity.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
-/** The assumed upper limit on the disk capacity of a host for which the scenario specifies none, in bytes. */
+/**
+ * The disk capacity that a host is assumed to have at most, in bytes, if the scenario does not specify its
+ * disk size.
+ */
 const DISK_MAX = 100e12;
 
 export interface DiskNeed {
@@ -30,7 +33,9 @@ export interface DiskNeed {
    * not specify disk sizes.
    */
   readonly left: number | undefined;
-  /** The capacity that each host needs. */
+  /**
+   * The raw disk capacity that each host needs so that the surviving hosts can hold all the data, in bytes.
+   */
   readonly perHost: number;
 }
 
@@ -82,10 +87,10 @@ export function diskNeedOf(
 }
 
 /**
- * Returns the raw space per byte of data that the import measured on vSAN. Returns undefined if there is no
- * measurement, `store` is no longer vSAN, or the scenario sets the number of copies of an unstretched
- * datastore. For a stretched datastore, the result is at least its number of replicas, because each site
- * needs a copy.
+ * Returns the raw bytes used per byte of data, as the import measured it on vSAN. Returns undefined if there
+ * is no measurement, if `store` is not vSAN, or if it is not stretched and the scenario sets its number of
+ * copies. For a stretched datastore, the result is at least its number of replicas, because each site needs a
+ * copy.
  */
 export function measuredRedundancy(
   { exported, clusters }: Scenario,

@@ -1,11 +1,14 @@
-/** Finds the paths of `--set` and of variants that are valid, but probably misspelled. */
+/** Finds the key paths in `--set` options and in variants that are valid, but probably misspelled. */
 import type { Resolved } from "../scenario/load/load.ts";
 import { asMap, parsePath, pathText, valueAt } from "../scenario/paths.ts";
 import { otherSpelling } from "../scenario/renamed-keys.ts";
 import { nameList } from "../text/format/name-list.ts";
 import { nearest } from "../text/nearest.ts";
 
-/** The keys whose children have names that the user chooses, so that any spelling is valid. */
+/**
+ * The keys of the maps in which the user names the entries, such as `services`. Any spelling of such a name
+ * is valid, so a typo creates a new entry.
+ */
 const NAMED = new Set(
   "people domains clusters changes services variants hosts instances pools failures quorum labels cost".split(
     " ",

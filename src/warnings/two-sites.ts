@@ -24,9 +24,9 @@ export function twoSiteWarnings({ scenario, legacy }: Resolved, model: Model): S
 }
 
 /**
- * Finds stretched clusters that use two arrays without declaring a mirror, and so behave as if they had a
- * mirror that never stops. Either their hosts can use both arrays, or their instances restart on the other
- * site's array.
+ * Finds stretched clusters that use two arrays without declaring a mirror. Their hosts can use both arrays,
+ * or their instances restart on the other site's array, so the simulation behaves as if they had a mirror
+ * that never fails.
  */
 function unmirroredArrays(scenario: Scenario, model: Model): ScenarioFinding[] {
   const { domains, hosts, stores, groups } = model;

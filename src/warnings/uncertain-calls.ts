@@ -11,7 +11,7 @@ import { grouped } from "../text/format/grouped.ts";
 import { onlyDatabaseAmong } from "./only-database.ts";
 import { toWarning, type Warning } from "./warning.ts";
 
-/** The least and the most downtime per year, in seconds. */
+/** The lower and upper bounds of a service's downtime per year, in seconds. */
 type DowntimeBounds = readonly [least: number, most: number];
 
 /** Services and callees with less downtime than this, in seconds per year, are left out of the warnings. */
@@ -69,8 +69,8 @@ export function uncertainCallWarnings(
       const reached = [...reachableFrom([root], (each) => requiredBy(services[each]))];
       const calls = reached.flatMap((each) => uncertain[each]);
       const database = onlyDatabaseAmong(model, reached, imported);
-      // `certain` holds the services that the root requires through certain calls alone. Making a call to one
-      // of them optional saves no downtime.
+      // `certain` holds the services that the root requires without relying on any inferred or assumed call.
+      // Making a call to one of them optional saves no downtime.
       const certain = reachableFrom([root], (each) =>
         requiredBy(services[each]).filter((other) => !uncertain[each].some(({ callee }) => callee === other)),
       );
@@ -103,8 +103,9 @@ export function uncertainCallWarnings(
 }
 
 /**
- * Returns the bounds of the downtime that a service would have without assumed calls. Services in series are
- * down for at least as long as the worst of them, and for at most the sum of their downtimes.
+ * Returns a function that gives lower and upper bounds on a service's downtime if the assumed calls were
+ * removed. Services in series are down for at least as long as the worst of them, and for at most the sum of
+ * their downtimes.
  */
 function downtimeWithoutAssumed(
   services: readonly Service[],

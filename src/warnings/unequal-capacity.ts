@@ -1,4 +1,7 @@
-/** Warns if the platforms in a study differ in the share of the installed hardware that instances can use. */
+/**
+ * Warns if instances can use a smaller share of the installed hardware on one platform of a study than on
+ * another.
+ */
 import type { Model } from "../model/model.ts";
 import { workersOf } from "../model/structure/host-roles.ts";
 import { toWarning, type Warning } from "./warning.ts";
@@ -22,7 +25,10 @@ export interface SiteCapacity {
   readonly usable: Hardware;
 }
 
-/** The smallest shortfall that gets a warning. It is an assumption: one host in twenty. */
+/**
+ * The smallest shortfall in usable capacity, as a fraction, that gets a warning. The value is an assumption,
+ * and equals one host in twenty.
+ */
 const SHORTFALL_MIN = 0.05;
 
 const RESOURCES = { cores: "CPU", memory_bytes: "memory" } as const;
@@ -77,7 +83,7 @@ export function unequalCapacityWarnings(
 
 /**
  * Returns a function that gives a design's shortfall in `resource`. The shortfall is the fraction by which
- * its usable amount is below the highest usable amount of any design with the same or less installed.
+ * the design's usable amount is below that of the best design with the same or less hardware installed.
  */
 function shortfalls(designs: readonly SiteCapacity[], resource: Resource): (design: SiteCapacity) => number {
   const mostUsable = new Map<number, number>();

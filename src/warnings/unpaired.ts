@@ -1,6 +1,6 @@
 /**
- * Warns if a group of hosts or domains depends on any or all of an equally large group of domains, where a
- * one-to-one pairing was probably intended, such as one switch per rack.
+ * Warns if each member of a group of hosts or domains depends on a whole group of domains of the same size,
+ * needing any or all of them. A one-to-one pairing, such as one switch per rack, was probably intended.
  */
 
 import type { Scenario } from "../scenario/index.ts";
@@ -9,9 +9,9 @@ import type { HostGroupSpec } from "../scenario/schema/hosts.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
- * The minimum count for a warning about cases like this: there are 3 racks and 3 power feeds, and each rack
- * can use any feed. The equal counts suggest that the user meant one feed per rack. A count of 2 gives no
- * warning, because two racks often do share two feeds.
+ * The minimum group size for a warning if any one of the domains suffices. For example, if each of 3 racks
+ * can use any of 3 power feeds, the user probably meant one feed per rack. A size of 2 gives no warning,
+ * because two racks often do share two feeds.
  */
 const PAIRS_MIN = 3;
 

@@ -7,8 +7,8 @@ import type { ScenarioFinding } from "./warning.ts";
 
 /**
  * Finds the paths in a variant that are probably misspelled. Variants often add components on purpose, so a
- * new entry is reported only if the variant is valid without it, and either only one of its keys is set or
- * its name resembles an existing one. A numbered sibling, such as `web2` next to `web`, does not count as
+ * new entry is suspect only if just one of its keys is set or its name resembles an existing one. The variant
+ * must also be valid without the entry. A numbered sibling, such as `web2` next to `web`, does not count as
  * similar.
  */
 export function mistypedVariantPathWarnings(resolved: Resolved): ScenarioFinding[] {
@@ -35,8 +35,8 @@ export function mistypedVariantPathWarnings(resolved: Resolved): ScenarioFinding
 }
 
 /**
- * Returns whether `other` refers to the same new named entry as `path`. The paths must be equal up to and
- * including the name at or just after the first key that `base` lacks.
+ * Returns whether `other` leads into the same new named entry as `path`. The new entry is the first one along
+ * `path` that `base` lacks, and both paths must be equal up to and including its name.
  */
 function sharesNewEntry(base: unknown, path: KeyPath, other: KeyPath): boolean {
   const depth = path.findIndex((_, i) => valueAt(base, path.slice(0, i + 1)) === undefined);

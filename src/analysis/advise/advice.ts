@@ -7,11 +7,14 @@ const PATCH = z.record(z.string(), z.unknown());
 
 const SETTING = z.object({
   language: z.enum(["powershell", "sh", "yaml", "text"]),
-  /** The setting in one line, without any names from the scenario. */
+  /** A one-line description of the platform setting, without any names from the scenario. */
   summary: z.string(),
-  /** The commands. Advice that 0.3.0 stored can have YAML instead. Words in capitals are placeholders. */
+  /**
+   * The commands that apply the setting, with placeholders in capitals. Advice stored by version 0.3.0 can
+   * have YAML instead.
+   */
   text: z.string(),
-  /** The product's documentation of the setting. It is null for a purchase or a procedure. */
+  /** The URL of the product's documentation for the setting, or null for a purchase or a procedure. */
   source: z.string().nullable(),
 });
 
@@ -19,18 +22,24 @@ const SETTING = z.object({
 const SAVING = z.object({
   /** The downtime saved per year, summed over the advised services, in seconds. */
   saving_s_per_year: AMOUNT_SCHEMA,
-  /** The cost of downtime saved per year, which is the break-even price. Null without prices. */
+  /**
+   * The money that the lower downtime saves per year, which is the break-even price. It is null if downtime
+   * has no price.
+   */
   value_per_year: AMOUNT_SCHEMA.nullable(),
   /** The added cost per year, or null if the scenario does not price the change. */
   cost_per_year: z.number().nullable(),
-  /** The seconds of writes saved from loss per year. Null if data loss is not simulated. */
+  /** The reduction in data loss, in seconds of writes per year, or null if data loss is not simulated. */
   data_loss_saving_s_per_year: AMOUNT_SCHEMA.nullable(),
-  /** Whether the figures come from fresh seeds. Screening figures can be inflated by the selection. */
+  /**
+   * Whether the figures were measured again with fresh seeds. Otherwise they can be too high, because the
+   * search selects the changes that look best.
+   */
   confirmed: z.boolean(),
   replications: z.int().positive(),
   /**
-   * Whether a confirmed saving stays positive across the plausible range. Absent if the scenario has no
-   * assumed values.
+   * Whether a confirmed saving stays positive across the plausible ranges of the assumed (default) rates and
+   * times. Absent if the scenario has no assumed values.
    */
   order_holds: z.boolean().optional(),
   /**
@@ -51,7 +60,7 @@ const CHANGE = SAVING.extend({
   after_steps: z.int().nonnegative(),
   /** The root causes whose downtime falls most. */
   risks: z.array(z.string()),
-  /** The plan steps, numbered from 1, that leave this change nothing to save. */
+  /** The plan steps, numbered from 1, that already remove the downtime that this change would save. */
   overlaps: z.array(z.int()),
   hazard: z
     .object({
@@ -70,7 +79,10 @@ const CHANGE = SAVING.extend({
   side_effects: z.string(),
   /** What the change needs in order to be safe. */
   precondition: z.string().optional(),
-  /** The work that the change stops, as a clause. If present, the change is harmful whatever it saves. */
+  /**
+   * A clause that describes the rollout, drain or placement that the change blocks. If present, the change
+   * counts as harmful, whatever it saves.
+   */
   stops_work: z.string().optional(),
 });
 
@@ -78,15 +90,15 @@ const CHANGE = SAVING.extend({
 const GAP = z.object({
   /** The root cause, or the hosts or domains that are single points of failure. */
   subjects: z.array(z.string()),
-  /** The cause's share of today's downtime, or null for a single point of failure. */
+  /** The cause's share of the baseline's downtime, or null for a single point of failure. */
   share: z.number().nullable(),
   /** The quorums, services and datastores that a single point of failure takes down. */
   affects: z.array(z.string()),
   /** Whether the subjects are single points of failure only in some placements. */
   depends_on_placement: z.boolean(),
-  /** The `id` of a change outside the plan that addresses it, or null if the catalog has none. */
+  /** The `id` of a change outside the plan that addresses this risk, or null if the catalog has none. */
   change: z.string().nullable(),
-  /** What an engineer would consider, as a sentence. */
+  /** A sentence that suggests how to mitigate the risk. */
   consider: z.string(),
 });
 
@@ -106,11 +118,14 @@ const UNREPLICATED = z.object({
     "old-estate",
     "addressed",
   ]),
-  /** Whether the services can already do without one of its pods. */
+  /** Whether the services can already tolerate the loss of one of the workload's pods. */
   redundant: z.boolean(),
-  /** The advised services that need it. */
+  /** The advised services that need the workload. */
   affects: z.array(z.string()),
-  /** The time per year in which it has too few pods today, or null if that was not measured. */
+  /**
+   * The seconds per year in which the workload has too few pods without any changes, or null if this was not
+   * measured.
+   */
   downtime_s_per_year: AMOUNT_SCHEMA.nullable(),
 });
 
@@ -161,7 +176,7 @@ export const ADVICE_MANIFEST = z.object({
       objective: z.string(),
       verdict: VERDICT,
       with_plan: VERDICT.nullable(),
-      /** Present if assumed values could reverse `verdict`. */
+      /** Present if other plausible values of the assumed rates and times could reverse `verdict`. */
       reversible: z.literal(true).optional(),
     }),
   ),
@@ -180,7 +195,10 @@ export const ADVICE_MANIFEST = z.object({
     .object({
       cheapest: SLO_SET.nullable(),
       fewest: SLO_SET.nullable(),
-      /** If no set suffices, the causes that dominate even after all helpful changes. */
+      /**
+       * The largest root causes of downtime that remain after all helpful changes, if no set of changes meets
+       * the SLOs.
+       */
       dominant: z.array(DOMINANT_CAUSE),
     })
     .nullable(),

@@ -13,7 +13,10 @@ import { type SearchOptions, searchForAdvice } from "./search.ts";
 import { type AdviceBody, summarizeAdvice } from "./summary.ts";
 import { adviceRows } from "./table.ts";
 
-/** Returns the design to advise on. Throws a ScenarioError if the scenario cannot get advice. */
+/**
+ * Returns the baseline design for the search. Throws a ScenarioError if `advise` does not support the
+ * scenario.
+ */
 export function advisableDesign(resolved: Resolved, realNames?: RealNames): SiteDesign {
   const refusal = (key: string | undefined, message: string): Error =>
     scenarioError(resolved.source, [{ path: key ? [key] : [], message, atKey: true }]);

@@ -5,7 +5,7 @@ import type { SiteDesign } from "./design.ts";
 import type { SearchFindings } from "./findings.ts";
 import { patchBetween } from "./patch.ts";
 
-/** Returns the text of advised.yaml, and of the outage log that it names, by file name. */
+/** Returns the contents of advised.yaml and of any outage log that it refers to, keyed by file name. */
 export function advisedFiles(
   { plan, sloSets, fewerHosts }: SearchFindings,
   baseline: SiteDesign,

@@ -16,7 +16,10 @@ import { stoppedWork } from "./stopped-work.ts";
  */
 const SEPARATE_MAX = 3;
 
-/** The most workloads that a precondition names. Each command also has its own comment. */
+/**
+ * The maximum number of workloads listed in the precondition about local state. Each workload's command also
+ * carries `STATE_NOTE`.
+ */
 const CONFIRMED_NAMES_MAX = 12;
 
 const STATE_NOTE = "# First confirm that this workload keeps no local state.\n";
@@ -83,7 +86,10 @@ export function applyInOrder(candidates: readonly ChangeCandidate[], design: Sit
   return chain;
 }
 
-/** Ranks a candidate by the effort of its kind, from 0 for a mere setting. */
+/**
+ * Returns how much effort a candidate takes, as the position of its kind in `CHANGE_KINDS`. A configuration
+ * setting has the lowest rank, 0.
+ */
 export function effortRankOf({ kind }: Pick<ChangeCandidate, "kind">): number {
   return CHANGE_KINDS.indexOf(kind);
 }
@@ -100,8 +106,8 @@ function applied(
   const candidate = merged(entry, proposals);
   const after = before.with(candidate.patch);
   if (after !== undefined && after !== before && after.needsAsMuchAs(before)) {
-    // If the change would stop the work of only some subjects, it is retried without them, so that the others
-    // still get it.
+    // If the change blocks the rollouts, drains or placement of only some subjects, it is retried without
+    // them, so that the other subjects still get it.
     const culprits = candidate.subjects.length > 1 ? stoppedWork(after).map(({ subject }) => subject) : [];
     const harmless = proposals.filter(({ subject }) => !culprits.includes(subject));
     const isMixed = harmless.length > 0 && harmless.length < proposals.length;

@@ -14,7 +14,7 @@ function groupsIn({ instances }: Model, parts: Iterable<Part>): Set<number> {
   );
 }
 
-/** Returns the groups that help to keep `service` up, also through its calls. */
+/** Returns the groups that `service` depends on, directly or through the services that it calls. */
 export function groupsServing(model: Model, service: number): Set<number> {
   return groupsIn(model, transitiveDependencies(model, { kind: "service", index: service }));
 }

@@ -10,16 +10,18 @@ import { type Patch, patchBetween } from "./patch.ts";
 export class SiteDesign {
   readonly resolved: Resolved;
   readonly model: Model;
-  /** The patch that makes this design from the baseline. */
+  /** The patch that turns the baseline into this design. */
   readonly patch: Patch;
-  /** A number that no other design of the same baseline has. */
+  /** An ID that is unique among the designs derived from the same baseline. */
   readonly id: number;
   readonly baseline: SiteDesign;
   /** The real objects of the scenario's imported estate, or undefined if it has none. */
   readonly realNames: RealNames | undefined;
   /** The scenario keys that come from the imported estate, without those that the user's scenario adds. */
   readonly estate: RawMap;
-  /** The designs of the baseline by their patch, so that equal designs are one object. */
+  /**
+   * A cache of the designs derived from the baseline, keyed by patch, so that equal designs share one object.
+   */
   readonly #known: Map<string, SiteDesign | undefined>;
 
   private constructor(resolved: Resolved, realNames: RealNames | undefined, baseline?: SiteDesign) {
@@ -59,7 +61,7 @@ export class SiteDesign {
     }
   }
 
-  /** Returns whether every service needs as many components as it does in `other`. */
+  /** Returns whether each service requires the same number of components in this design as in `other`. */
   needsAsMuchAs(other: SiteDesign): boolean {
     const needs = ({ services }: Model): string =>
       JSON.stringify(services.map(({ terms }) => terms.map(({ need }) => need)));

@@ -13,21 +13,24 @@ import { yearlyCostOf } from "./savings.ts";
 import type { Screening } from "./screening.ts";
 import { stoppedWork } from "./stopped-work.ts";
 
-/** The share of a cluster's CPU and memory that may be in use at peak load after its largest loss. */
+/**
+ * The maximum share of a cluster's CPU and memory that may be in use at peak load, after the loss of a
+ * location or a host.
+ */
 const FILL_MAX = 0.8;
 
-/** The shares of the removable hosts that are tried, in this order. */
+/** The fractions of the removable hosts that the search tries to remove, in this order. */
 const SHARES = [1, 0.5, 0.25];
 
 /**
- * Removing hosts may increase downtime or degraded time that no SLO limits by this share, or by the smallest
- * recommended saving if that is larger.
+ * The maximum relative increase in downtime or degraded time that removing hosts may cause where no SLO sets
+ * a limit. An increase up to the smallest recommended saving is always allowed.
  */
 const GROWTH_MAX = 0.05;
 
 /**
- * Returns the largest tried reduction of the hosts of `before` that carries the peak load, meets every SLO
- * and does no other harm. Returns undefined if there is none.
+ * Removes as many hosts from `before` as the search can, such that the design still carries the peak load,
+ * meets every SLO and passes `isHostReductionHarmless`. Returns undefined if no host can be removed.
  */
 export async function searchFewerHosts(
   screening: Screening,
@@ -79,9 +82,9 @@ export async function searchFewerHosts(
 }
 
 /**
- * Returns whether removing hosts saves more money than the added downtime costs, and barely increases the
- * downtime and degraded time that no SLO limits. `from` and `to` are the evaluations before and after the
- * reduction.
+ * Returns whether removing hosts barely increases the downtime and degraded time that no SLO limits. If hosts
+ * and downtime both have prices, the downtime must instead cost less than the removal saves. `from` and `to`
+ * are the evaluations before and after the reduction.
  */
 export function isHostReductionHarmless(
   { targets, threshold }: Screening,

@@ -15,9 +15,9 @@ import { stoppedWork } from "./stopped-work.ts";
 /** A change that is not in the plan. */
 export interface UnplannedChange extends MeasuredChange {
   readonly status: ChangeStatus;
-  /** The number of plan steps on top of which it was measured. */
+  /** The number of plan steps that were already applied when this change was measured. */
   readonly afterSteps: number;
-  /** The plan steps that left it nothing to save. */
+  /** The plan steps that already remove the downtime that this change would save. */
   readonly overlaps?: readonly ChangeCandidate[];
 }
 
@@ -59,8 +59,8 @@ export class SearchFindings {
   now: Evaluation | undefined;
   advised: Evaluation | undefined;
   /**
-   * The SLO statuses that a run with default settings has decided, by design. They override the statuses from
-   * the search's own evaluations.
+   * The SLO statuses from a regular run with default settings, keyed by design. They override the statuses
+   * from the search's own evaluations.
    */
   readonly verdicts = new Map<SiteDesign, SloStatuses>();
   sloSets: ChangeSetsMeetingSlos | undefined;
@@ -69,7 +69,10 @@ export class SearchFindings {
   /** The downtime that each event of a candidate's hazard adds, by the candidate's id. */
   readonly hazards = new Map<string, Pick<Saving, "seconds" | "weighted">>();
 
-  /** Records a change that is not in the plan. One that stops work is harmful, whatever it seems to save. */
+  /**
+   * Records a change that is not in the plan. A change that blocks a rollout, drain or placement is recorded
+   * as harmful, whatever it seems to save.
+   */
   record(change: MeasuredChange, status: ChangeStatus): void {
     const judged = !change.saving.isBound && blocksRolloutOrPlacement(change) ? "harmful" : status;
     this.others.set(change.candidate.id, { ...change, status: judged, afterSteps: this.plan.length });
@@ -106,10 +109,13 @@ export const HELPFUL_STATUSES: readonly ChangeStatus[] = [
   "unplanned",
 ];
 
-/** A change protects data if it prevents this share of the data loss. */
+/** A change counts as protecting data if it prevents at least this share of the data loss. */
 const DATA_SHARE = 0.05;
 
-/** Classifies a change by its own saving. `dataLoss` is the baseline's, in seconds per year. */
+/**
+ * Classifies a change by its own saving. `dataLoss` is the baseline's data loss, in seconds of writes per
+ * year.
+ */
 export function changeStatusOf(saving: Saving, threshold: number, dataLoss: number): ChangeStatus {
   const { weighted, data } = saving;
   if (isWorthwhile(saving, threshold)) return "unplanned";

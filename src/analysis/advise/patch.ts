@@ -1,8 +1,8 @@
-/** Patches: changes to a scenario in the syntax of a variant. */
+/** Builds patches, which are changes to a scenario written in the same syntax as a variant. */
 import { isDeepStrictEqual } from "node:util";
 import { isMap, type KeyPath, pathText, type RawMap } from "../../scenario/paths.ts";
 
-/** New values by dotted path. Null removes a key. */
+/** The new values of a scenario, keyed by dotted path. A null value removes the key. */
 export type Patch = Readonly<Record<string, unknown>>;
 
 /** Returns the patch that sets `values` below `path`. The keys of `values` are dotted paths. */

@@ -11,7 +11,10 @@ import type { TargetServices } from "../designs/targets.ts";
 import type { AppliedChange } from "./candidates.ts";
 import type { SiteDesign } from "./design.ts";
 
-/** A second cause is named among a change's risks if it accounts for this share of the first one's saving. */
+/**
+ * A second root cause is listed in `Saving.risks` if the change saves at least this share as much on it as on
+ * the first cause.
+ */
 const SECOND_RISK_SHARE = 0.3;
 
 /** A saving is large if it is at least this many times the smallest recommended saving. */
@@ -20,22 +23,32 @@ const LARGE_THRESHOLDS = 5;
 export interface Saving {
   /** The downtime saved per year, summed over the targets, in seconds. */
   readonly seconds: Interval;
-  /** The estimate of `seconds` for each of the targets. */
+  /** The estimated downtime saved for each target service, in seconds per year. */
   readonly byService: readonly number[];
   /**
    * The downtime saved per year, summed with the weights of the target services. The search bases its
    * decisions on this value.
    */
   readonly weighted: Interval;
-  /** The lower bound of `weighted` for sampling error alone, without the uncertainty of parameters. */
+  /**
+   * The lower confidence bound of `weighted`, considering only sampling error and not parameter uncertainty.
+   */
   readonly weightedAtLeast: number;
-  /** The seconds of writes saved from loss per year, if data loss is simulated. */
+  /**
+   * The reduction in data loss, in seconds of writes per year, or undefined if data loss is not simulated.
+   */
   readonly data: Interval | undefined;
   /** The root causes whose downtime falls most. */
   readonly risks: readonly string[];
-  /** Whether a confirmed saving stays positive across the plausible range, if it rests on assumed values. */
+  /**
+   * Whether a confirmed saving stays positive across the plausible ranges of the assumed (default) rates and
+   * times. It is undefined if there are no assumed values.
+   */
   readonly orderHolds?: boolean;
-  /** True if the change was not simulated, because even the upper bounds are too small. */
+  /**
+   * True if the saving has only an upper bound. That bound is too small to recommend the change, so the
+   * saving was not estimated.
+   */
   readonly isBound?: true;
   readonly replications: number;
   readonly isConfirmed: boolean;
@@ -52,7 +65,10 @@ export interface SavingOptions {
   readonly hiddenShare: number;
 }
 
-/** Compares the first `replications` of two evaluations of one experiment. */
+/**
+ * Returns the saving of `after` over `before`, from the first `replications` of each. Both evaluations must
+ * belong to the same experiment.
+ */
 export function savingBetween(
   before: Evaluation,
   after: Evaluation,
@@ -101,7 +117,10 @@ export function savingBetween(
   };
 }
 
-/** Returns whether `saving` is shown to be positive, and is estimated to reach `threshold`. */
+/**
+ * Returns whether `saving` is positive with statistical significance, and its estimate is at least
+ * `threshold`.
+ */
 export function isWorthwhile({ weighted, weightedAtLeast }: Saving, threshold: number): boolean {
   return weightedAtLeast > 0 && weighted.estimate >= threshold;
 }

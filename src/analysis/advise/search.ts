@@ -23,7 +23,7 @@ import { recordFinalVerdicts } from "./verdicts.ts";
 export interface SearchOptions extends SearchControls {
   readonly seed: string;
   readonly confidence: number;
-  /** The changes to try. Tests narrow them. */
+  /** The catalog entries to try. Tests pass a subset of the full catalog. */
   readonly catalog?: readonly CatalogEntry[];
 }
 

@@ -1,4 +1,4 @@
-/** Lists the single points of failure of a design, in a form that two designs can compare. */
+/** Lists the single points of failure of a design, grouped so that they can be compared between designs. */
 
 import { fatalLossesIn } from "../../warnings/single-points/fatal-losses.ts";
 import { SinglePoints } from "../../warnings/single-points/single-points.ts";
@@ -7,15 +7,15 @@ import type { AppliedChange } from "./candidates.ts";
 import type { SiteDesign } from "./design.ts";
 
 /**
- * The hosts, or the domains of one kind, that are each a single point of failure of one quorum, service or
- * datastore.
+ * The single points of failure of one quorum, service or datastore that are of the same kind, such as all
+ * hosts or all racks.
  */
 export interface SinglePointGroup {
   /** The kind of domain, or "host". */
   readonly kind: string;
   readonly points: readonly string[];
   readonly of: string;
-  /** Whether this holds in every placement. */
+  /** Whether these components are single points of failure in every placement. */
   readonly isCertain: boolean;
 }
 
@@ -40,8 +40,8 @@ export function singlePointGroupsOf({ model }: SiteDesign): SinglePointGroup[] {
 }
 
 /**
- * Returns the groups of single points of failure that a change removes completely, so that none of the same
- * kind remains for that quorum, service or datastore.
+ * Returns the groups of single points of failure that a change eliminates. A group counts only if its quorum,
+ * service or datastore has no single point of that kind left.
  */
 export function singlePointsRemovedBy({ before, after }: AppliedChange): SinglePointGroup[] {
   const earlier = singlePointGroupsOf(before);

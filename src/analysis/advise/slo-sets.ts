@@ -19,7 +19,10 @@ import { RISKY_BUDGET_SHARE, type Screening } from "./screening.ts";
  */
 const LIMITS = { changes: 8, subsets: 12 };
 
-/** A change is considered if it removes this share of some SLO's excess over its budget. */
+/**
+ * A change is considered only if, for some SLO, it removes at least this share of the amount by which the
+ * error budget is exceeded.
+ */
 const USEFUL_SHARE = 0.1;
 
 /**
@@ -29,16 +32,16 @@ const USEFUL_SHARE = 0.1;
 const PLAUSIBLE_SHARE = 0.8;
 
 /**
- * The share of an error budget below which an SLO counts as safe after the first round, and gets no further
- * replications.
+ * An SLO that uses less than this share of its error budget after the first round counts as safe, and gets no
+ * further replications.
  */
 const SAFE_USE = 0.5;
 
 type Chain = readonly AppliedChange[];
 
 /**
- * The smallest amount by which an SLO at risk is taken to exceed its error budget, as a share of that budget.
- * It applies to an SLO that is near its limit.
+ * An SLO at risk is treated as exceeding its error budget by at least this share of the budget. This matters
+ * for an SLO that is close to its limit.
  */
 const EXCESS_MIN = 0.02;
 
@@ -81,8 +84,8 @@ export async function searchSloSets(
   ];
   if (sufficient !== undefined) found.push(await search.reduced(sufficient));
   const meeting = await search.bestJudged(found.flatMap((chain) => (chain ? [chain] : [])));
-  // If the baseline is undecided rather than over budget, a set is reported only if it is shown to meet the
-  // SLOs.
+  // If no SLO of the baseline is over budget and some are merely undecided, a set is reported only if its
+  // verdict is "met".
   if (!now.some(isOverBudget) && (meeting.length === 0 || !(await search.isMet(meeting[0]))))
     return undefined;
   if (meeting.length === 0)
@@ -115,7 +118,10 @@ function bySize(a: Chain, b: Chain): number {
 class SetSearch {
   readonly #screening: Screening;
   readonly #now: SloStatuses;
-  /** The share of each SLO's excess that a candidate removes alone, or 1 for an SLO within its budget. */
+  /**
+   * For each candidate applied alone, the share of each SLO's budget overrun that it removes. The share is 1
+   * for an SLO within its budget.
+   */
   readonly #effects = new Map<ChangeCandidate, readonly number[]>();
 
   constructor(screening: Screening, now: SloStatuses) {
@@ -186,7 +192,10 @@ class SetSearch {
     return probable;
   }
 
-  /** Removes from `chain` every change that the SLOs can do without, the most expensive first. */
+  /**
+   * Removes from `chain` every change that is not needed to meet the SLOs, starting with the changes that
+   * take the most effort.
+   */
   async reduced(chain: Chain): Promise<Chain> {
     const wanted = await this.#judge(chain);
     let kept = chain;

@@ -15,7 +15,7 @@ import type { SiteDesign } from "./design.ts";
 
 /** A rollout, drain or placement that succeeds in the baseline, but not after a change. */
 export interface StoppedWork {
-  /** What no longer works, as a clause. */
+  /** A clause that describes what is blocked, such as "drains no longer complete". */
   readonly reason: string;
   /** The label of the group that is to blame, if that is known. */
   readonly subject?: string;
@@ -28,7 +28,7 @@ export interface StoppedWork {
 const KEPT_SHARE = 0.75;
 /** The number of initial placements in which unplaced instances are counted. */
 const PLACEMENTS = 8;
-/** The time that the test rollout of a workload gets, and the time that the drain of each node gets. */
+/** The time allowed for a workload's test rollout, and for the test drain of each node. */
 const ALLOWED_SECONDS = { rollout: 2 * DAY, drain: DAY };
 
 const known = new WeakMap<SiteDesign, readonly StoppedWork[]>();
@@ -72,8 +72,8 @@ function unplacedReplicas(design: SiteDesign): StoppedWork[] {
 }
 
 /**
- * Simulates a rolling update of each changed workload and a drain of its cluster's nodes, and returns those
- * that no longer complete. Real clusters undergo both, even if the scenario has neither.
+ * Simulates a rolling update of each changed workload and a drain of its cluster's nodes, and returns the
+ * updates and drains that no longer complete. Both happen in real clusters, even if the scenario has neither.
  */
 function stoppedTestChanges(design: SiteDesign): StoppedWork[] {
   const paths = Object.keys(design.patch);
@@ -135,8 +135,8 @@ function stoppedRollouts(
 
 interface Delivery {
   /**
-   * The number of completed rollouts of each change. It is capped at the number of times that the change was
-   * applied, divided by its number of targets, so that skipped targets do not count.
+   * The number of completed rollouts of each recurring change. A rollout can end with targets skipped, so the
+   * count is capped at the number of target updates divided by the number of targets.
    */
   readonly rollouts: readonly number[];
   readonly drainsGivenUp: number;

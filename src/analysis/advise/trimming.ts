@@ -11,8 +11,8 @@ import { isWorthwhile } from "./savings.ts";
 import type { MeasuredChange, Screening } from "./screening.ts";
 
 /**
- * The workloads that are dropped from a change may together account for this `share` of a service's saving,
- * or for these `seconds` a year if that is more.
+ * The workloads dropped from a change may together account for at most the fraction `share` of a service's
+ * saving, or `seconds` seconds per year if that is more.
  */
 const NEGLIGIBLE = { share: 0.05, seconds: 1 };
 
@@ -31,8 +31,9 @@ export async function withNeededWorkloadsOnly(
     targetAndSloServices(before.model).map((service) => [service, groupsServing(before.model, service)]),
   );
   const direct = groups.filter(({ index }) => [...serving.values()].some((each) => each.has(index)));
-  // Workloads that matter only indirectly, such as a webhook or a management plane, are always kept. Their
-  // own downtime says little about their effect on a service.
+  // Workloads that matter only indirectly, such as a webhook or a management plane, are not judged by their
+  // own downtime, which says little about their effect on a service. Dropping them is tested separately
+  // below.
   const indirect = candidate.subjects.filter((subject) => !direct.some(({ label }) => label === subject));
   const gains = direct.length > 0 && (await ownGains(screening, change, direct));
   if (!gains) return change;
@@ -64,7 +65,10 @@ interface OwnGain {
   readonly gain: number;
 }
 
-/** Returns the gains of all `groups` from two simulations, the smallest first. */
+/**
+ * Returns how much the change reduces the downtime of each of `groups`, smallest gain first. One simulation
+ * before and one after the change cover all groups.
+ */
 async function ownGains(
   screening: Screening,
   { candidate, before, after, saving: { replications } }: MeasuredChange,
@@ -84,7 +88,10 @@ function fallIn([old, now]: readonly Evaluation[], service: number, replications
   return Math.max(0, old.downtimeOf(service, replications) - now.downtimeOf(service, replications));
 }
 
-/** Returns the subjects that hardly gain. `serving` has the groups that each service needs. */
+/**
+ * Returns the workloads whose gain from the change is negligible. `serving` maps each service to the groups
+ * that it needs.
+ */
 function negligibleSubjects(
   screening: Screening,
   { candidate, before, after, saving }: MeasuredChange,
@@ -110,7 +117,10 @@ function negligibleSubjects(
   return gains.flatMap(({ group: { label } }) => (essential.has(label) ? [] : label));
 }
 
-/** Returns `whole` without the subjects `omitted`, unless adding them back would be worthwhile. */
+/**
+ * Returns the change `whole` without the subjects in `omitted`. Returns undefined if the smaller change is
+ * not worthwhile, or if the omitted subjects add a worthwhile saving.
+ */
 async function equivalentWithout(
   screening: Screening,
   whole: MeasuredChange,

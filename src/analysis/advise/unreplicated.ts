@@ -47,7 +47,10 @@ export function unreplicatedWorkloadsIn(design: SiteDesign): UnreplicatedWorkloa
   return withheldIn(design).map(({ entry }) => entry);
 }
 
-/** Returns the workloads with their downtime, the most harmful first. */
+/**
+ * Returns the workloads that cannot safely get another replica, with their measured downtime. They are sorted
+ * by downtime times the number of affected services, largest first.
+ */
 export async function measureUnreplicated(
   { baseline, confidence }: Screening,
   simulate: (design: SiteDesign) => Promise<Evaluation[]>,

@@ -10,12 +10,15 @@ import type { SearchFindings } from "./findings.ts";
 import type { Screening } from "./screening.ts";
 
 /**
- * An SLO whose use of its error budget is outside this range is assumed to get the same verdict from any
- * sample of replications.
+ * An SLO verdict counts as clear if the share of the error budget used is outside this range. Any sample of
+ * replications is then assumed to give the same verdict.
  */
 const CLEAR_USE = { below: 0.7, above: 1.5 };
 
-/** Records the verdicts of the baseline and of the plan. Close cases are decided by a default run. */
+/**
+ * Records the SLO verdicts of the baseline and of the plan. Close cases are decided by a regular run with
+ * default settings.
+ */
 export async function recordFinalVerdicts(
   runner: EvaluationRunner,
   { baseline, confidence }: Screening,

@@ -22,9 +22,9 @@ export interface BacktestRunOptions {
 }
 
 /**
- * The number of simulation events that a backtest aims for, which takes about half a minute on one core.
- * Replications run in batches, with two for each sample of the uncertain parameters. The event count of the
- * first batch determines how many batches reach this number.
+ * The target number of simulation events for a backtest, which takes about half a minute on one core. Each
+ * batch has two replications per parameter sample, and the event count of the first batch determines how many
+ * batches run.
  */
 const EVENT_BUDGET = 1e7;
 const REPLICATIONS_MAX = 20 * SAMPLE_HALF_COUNT;

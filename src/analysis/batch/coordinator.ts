@@ -20,7 +20,10 @@ import type {
   RunnerMethod,
 } from "./coordinator-messages.ts";
 
-/** The least time between two reports of progress, and between two running estimates, in milliseconds. */
+/**
+ * The minimum interval between progress reports, in milliseconds. `ESTIMATE_MS` is the minimum interval
+ * between interim estimates.
+ */
 const PROGRESS_MS = 100;
 const ESTIMATE_MS = 1000;
 

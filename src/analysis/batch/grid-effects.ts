@@ -23,11 +23,13 @@ const SERVICES_MAX = 4;
 export interface GridEffects {
   readonly parameters: readonly GridParameter[];
   /**
-   * The services that are analyzed. Among the services common to all designs, they are those with an SLO, or
-   * all of them if none has one.
+   * The services that are analyzed. Only services that exist in all designs qualify, and if any of them has
+   * an SLO, only the services with an SLO are used.
    */
   readonly services: readonly string[];
-  /** The main effects. The list is empty if a design has too few replications. */
+  /**
+   * The main effect of each parameter on downtime. The list is empty if a design has too few replications.
+   */
   readonly sensitivities: readonly Sensitivity[];
 }
 

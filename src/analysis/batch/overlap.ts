@@ -45,7 +45,10 @@ function delay(ms: number, signal: AbortSignal): Promise<void> {
   });
 }
 
-/** Reports the progress of the first unfinished scenario, with the share of the whole batch that is done. */
+/**
+ * Merges the progress of concurrent scenarios. It reports the first unfinished scenario, together with the
+ * completed share of the whole batch.
+ */
 export class BatchProgress {
   readonly #report: MultiRunOptions["onProgress"];
   readonly #shares: (() => number)[];

@@ -28,12 +28,12 @@ const BATCH_REQUEST = PROVENANCE.extend({
 
 export type BatchRequest = z.infer<typeof BATCH_REQUEST>;
 
-/** The work that `quorate resume` finds in a batch folder. */
+/** The scenario runs that `quorate resume` finds in a batch folder. */
 export type ResumableBatch = Pick<BatchRequest, "runs" | "extends">;
 
 /**
- * Returns the batch to resume in `folder`, or undefined if the folder holds another result or none. A folder
- * of separate runs, as release 0.2.0 wrote it, counts as a batch. Throws a ResultsError if it is damaged.
+ * Returns the batch to resume in `folder`, or undefined if the folder holds no batch. A folder of separate
+ * runs written by version 0.2.0 counts as a batch. Throws a ResultsError if the batch is damaged.
  */
 export function resumableBatchIn(folder: string): ResumableBatch | undefined {
   const command = storedCommand(folder);
@@ -72,8 +72,8 @@ function ownRequest(batch: string, member: string): Request {
 }
 
 /**
- * Returns the folder in which a scenario is resumed. If `member` is a sibling of the batch folder that is no
- * longer there, as after a move, returns a subfolder of the batch instead.
+ * Returns the folder in which a scenario is resumed, which is normally `member`. If `member` lay beside the
+ * batch folder and is missing, for example because the batch was moved, returns a subfolder of the batch.
  */
 function currentFolder(batch: string, member: string, { scenarios }: Request): string {
   const isLost = member.startsWith("../") && !entryExists(join(batch, member, SOURCE_FILE));

@@ -151,7 +151,10 @@ async function withBatchFolder<T>(
   return value;
 }
 
-/** Returns a rejection handler that adds the scenario's name to an error that would not identify it. */
+/**
+ * Returns a rejection handler that prefixes the message of a `Runaway` error with the scenario's name. Other
+ * errors are rethrown unchanged.
+ */
 function naming({ model }: BatchMember): (error: unknown) => never {
   return (error) => {
     throw error instanceof Runaway ? new Runaway(`${model.name}: ${error.message}`) : error;

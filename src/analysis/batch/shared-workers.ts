@@ -14,14 +14,17 @@ interface PooledScenario {
   readonly options: Pick<RunnerOptions, "workers" | "migrations">;
 }
 
-/** The worker threads for scenarios that start in order. Its creator must call `close`. */
+/**
+ * The worker threads that the scenarios of a batch share. The scenarios must start in order, and the owner
+ * must call `close`.
+ */
 export class SharedWorkers {
   readonly #scenarios: readonly PooledScenario[];
   readonly #signal: AbortSignal | undefined;
   readonly #overlap: number;
   #served: readonly PooledScenario[] = [];
   #pool: ReplicationPool | undefined;
-  /** The promises of the work that uses the current pool. They never reject. */
+  /** One promise for each job that uses the current pool. These promises never reject. */
   #uses: Promise<unknown>[] = [];
   /** Resolves when the latest caller of `use` has its runner. */
   #turn: Promise<unknown> = Promise.resolve();

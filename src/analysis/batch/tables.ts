@@ -33,7 +33,10 @@ export interface BatchContents extends Pick<BatchManifest, "not_run" | "interrup
 /** The findings from comparing all scenarios of a batch. */
 export interface BatchFindings {
   readonly designs: DesignsTable;
-  /** Present if all scenarios have run, and form a grid. */
+  /**
+   * The effect of each parameter on downtime. Present only if all scenarios have run and they form a grid of
+   * parameter values.
+   */
   readonly grid?: GridEffects;
 }
 

@@ -43,13 +43,13 @@ export interface Calibration {
   readonly outages: { readonly observed: number; readonly timed: number; readonly expected: number };
   readonly factors: SiteFactors<FactorRange>;
   /**
-   * The number of times that the factors were refitted because a simulation disagreed with the scaled
-   * estimate.
+   * The number of times that the site factors were refitted because a full simulation disagreed with the
+   * estimate from scaling sampled outages.
    */
   readonly corrections: number;
   /**
-   * Whether the log is assumed to contain planned work, and how many planned outages the scenario expects and
-   * how many were found in the log.
+   * Planned work: `in_log` says whether the log is assumed to contain it, `expected` counts the planned
+   * outages that the scenario predicts, and `found` counts the matches in the log.
    */
   readonly planned: { readonly in_log: boolean; readonly expected: number; readonly found: number };
   readonly services: readonly CalibratedService[];
@@ -74,8 +74,9 @@ const FALSE_CONTRADICTION = 0.005;
 const ADD_CAUSES = 'add the missing causes, such as "failures: software-default" on the service';
 
 /**
- * Estimates the site factors that fit the scenario to `outageLog`. Rejects with a UsageError if the log has
- * no outages of services, or if the scenario's causes cannot explain it.
+ * Estimates the site factors (multipliers on failure rates and repair times) that fit the scenario to
+ * `outageLog`. Rejects with a UsageError if the log has no outages of services, or if the scenario's causes
+ * cannot explain it.
  */
 export async function calibrate(
   resolved: Resolved,
@@ -168,8 +169,8 @@ async function calibrateOn(
 }
 
 /**
- * Predicts a year of the first of the identical `services` before and after calibration, and tests whether
- * the calibrated simulation agrees with their outage log.
+ * Predicts a year before and after calibration for a set of identical `services`, using the first as their
+ * representative. Also tests whether the calibrated simulation agrees with their outage log.
  */
 function assess(
   services: readonly number[],

@@ -1,7 +1,7 @@
 /**
- * Corrects the estimate that comes from scaling a sample of outages by the site factors, with a quasi-Poisson
- * regression against a real simulation. Scaling is wrong where a factor crosses a threshold, as when parts
- * wear out or a power cut outlasts a battery.
+ * Corrects the estimate obtained by scaling sampled outages with the site factors, using a quasi-Poisson
+ * regression on a full simulation. Scaling fails where a factor crosses a threshold, as when parts wear out
+ * or a power cut outlasts a battery.
  */
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { exp, log } from "../../statistics/numerics/elementary.ts";

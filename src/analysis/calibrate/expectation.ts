@@ -1,4 +1,7 @@
-/** Computes what a log should show under given site factors, and how far a real log is from that. */
+/**
+ * Computes the outage statistics expected under given site factors (multipliers on failure rates and repair
+ * times), and how far a real log deviates from them.
+ */
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { log, log1p } from "../../statistics/numerics/elementary.ts";
 import { durationAt, frequencyFactor, type ScalableOutage } from "./outage-sample.ts";
@@ -7,7 +10,10 @@ import { durationAt, frequencyFactor, type ScalableOutage } from "./outage-sampl
 export interface LogResolution {
   /** The shortest outage that counts, in seconds. */
   readonly shortest: number;
-  /** The seconds between the probes of a monitoring system, which miss or lengthen shorter outages. */
+  /**
+   * The probe interval of the monitoring system, in seconds. A shorter outage is either missed or recorded as
+   * lasting one interval.
+   */
   readonly step?: number;
 }
 
@@ -16,7 +22,7 @@ export interface DurationShape {
   readonly mean: number;
   /** The variance divided by the square of the mean. */
   readonly relativeVariance: number;
-  /** The variance of the logarithms. */
+  /** The variance of the logarithms of the durations. */
   readonly logVariance: number;
 }
 
@@ -25,12 +31,12 @@ export interface LogEvidence extends LogResolution, DurationShape {
   /** The observed uptime, in seconds. */
   readonly exposure: number;
   readonly outages: number;
-  /** The number of known durations. */
+  /** The number of outages whose duration is known. */
   readonly timed: number;
 }
 
 export interface ExpectedLog extends DurationShape {
-  /** The recorded outages per second. */
+  /** The expected number of logged outages per second. */
   readonly frequency: number;
 }
 
@@ -46,7 +52,10 @@ export type ScalingCorrection = (factors: SiteFactors) => {
 /** The minimum variance of the logarithm of a duration. It matters for scenarios with fixed repair times. */
 export const LOG_VARIANCE_MIN = 0.05;
 
-/** Returns the chance that a log records an outage of `seconds`, and the duration that it then shows. */
+/**
+ * Returns the probability that an outage lasting `seconds` appears in the log, and the duration that the log
+ * records for it.
+ */
 export function outageAsLogged(
   seconds: number,
   { shortest, step = 0 }: LogResolution,
@@ -88,8 +97,8 @@ export function durationShapeOf(durations: Iterable<number>): DurationShape {
 }
 
 /**
- * Returns five zeroed sums: of the weights, and the weighted sums of the durations, their squares, their
- * logarithms and the squared logarithms.
+ * Returns five running sums, all set to 0: the total weight, and the weighted sums of duration, duration
+ * squared, log duration and log duration squared.
  */
 function noSums(): number[] {
   return [0, 0, 0, 0, 0];

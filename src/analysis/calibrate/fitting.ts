@@ -1,4 +1,7 @@
-/** Fits the site factors to a log, simulates the result, and corrects the factors if the two disagree. */
+/**
+ * Fits the site factors (multipliers on failure rates and repair times) to an outage log. It then simulates
+ * the fitted scenario, and corrects the factors if the simulation disagrees with the fit.
+ */
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { log } from "../../statistics/numerics/elementary.ts";
 import { scalingCorrectionFrom } from "./correction.ts";
@@ -15,8 +18,8 @@ export const FACTOR_MAX = 100;
 const CORRECTIONS_MAX = 2;
 
 /**
- * Corrected factors are simulated again only if the logarithm of a bound moves by more than `least`, and by
- * more than this `share` of the logarithmic range.
+ * Corrected factors are simulated again only if the logarithm of a range bound moves by more than `least`,
+ * and by more than the fraction `share` of the range's logarithmic width.
  */
 const SHIFT = { least: 0.05, share: 0.1 };
 

@@ -13,7 +13,7 @@ export interface CoveredService {
   readonly services: readonly number[];
 }
 
-/** The outages of the log that begin together. */
+/** A set of logged outages that begin together. */
 type LoggedIncident = readonly OutageSpan<string>[];
 
 /**
@@ -23,8 +23,8 @@ type LoggedIncident = readonly OutageSpan<string>[];
 const RESEMBLANCE = { inferred: 1.5, known: 4 };
 
 /**
- * A log is assumed to contain planned work if it matches at least this `share` of the expected planned
- * outages, and at least `least` of them.
+ * A log is assumed to contain planned work if the number of matching outages is at least `least`, and at
+ * least the fraction `share` of the expected planned outages.
  */
 const FOUND = { share: 0.75, least: 3 };
 
@@ -43,11 +43,16 @@ function watchedSeconds(observation: Observation, subject: number): number {
 }
 
 export interface PlannedWorkInLog {
-  /** The planned outages that the scenario has in the period, and that the log could show. */
+  /**
+   * The number of planned outages that the scenario predicts for the period, counting only those that the log
+   * could record.
+   */
   readonly expected: number;
   /** The logged incidents that best match the expected planned outages. */
   readonly incidents: readonly LoggedIncident[];
-  /** Whether their durations show that the log contains the work. */
+  /**
+   * Whether the durations of `incidents` match well enough to conclude that the log contains planned work.
+   */
   readonly isEvident: boolean;
 }
 
@@ -92,8 +97,8 @@ export function plannedWorkIn(
     for (const { incident } of [...paired, ...untimed]) incidents.push(incident);
     expected += count;
     alike += paired.length;
-    // Counts the remaining logged outages of roughly the same duration. If there are many, the pairs above
-    // could be coincidences among ordinary failures.
+    // Counts the unpaired logged outages whose durations are also close to those of planned outages. If there
+    // are many, the pairs above could be ordinary failures that match by coincidence.
     nearby += takeNearest(timed, wanted, factor * factor).length;
   }
   return {

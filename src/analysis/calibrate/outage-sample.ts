@@ -24,7 +24,7 @@ export interface ScalableOutage {
   readonly frequency: number;
   /** The number of random failures that had to coincide. It is 0 for planned work. */
   readonly order: number;
-  /** Whether maintenance or a rollout alone caused it. */
+  /** Whether the outage was caused only by maintenance or a rollout, without any failure. */
   readonly isPlanned: boolean;
   readonly replication: number;
   /**
@@ -48,12 +48,15 @@ export function durationAt({ manual, automatic }: ScalableOutage, times: number)
 }
 
 /**
- * The sample starts with `first` replications, and grows until it has `outages` outages per service or has
- * cost `work` events.
+ * Sampling starts with `first` replications, and continues until there are `outages` outages per service or
+ * `work` events have been simulated.
  */
 const SIZE = { first: 30, outages: 4000, work: 3_000_000 };
 
-/** Returns the unplanned outages of `services`, with uncertain parameters at their medians. */
+/**
+ * Simulates `model` and returns a sample of the unplanned outages of `services`. Uncertain parameters are
+ * fixed at their medians.
+ */
 export async function sampleOutages(
   runner: EvaluationRunner,
   model: Model,
@@ -125,7 +128,10 @@ export function longestOfSimultaneousOutages(sample: readonly ScalableOutage[]):
   });
 }
 
-/** Returns the position of the first number above `value`, or else the last position. */
+/**
+ * Returns the index of the first element of `sorted` that is greater than `value`, or the last index if there
+ * is none.
+ */
 export function firstIndexAbove(sorted: readonly number[], value: number): number {
   let [low, high] = [0, sorted.length - 1];
   while (low < high) {

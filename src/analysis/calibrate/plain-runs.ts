@@ -1,6 +1,6 @@
 /**
- * Simulates a scenario under ranges of site factors by plain Monte Carlo, with the parameter samples of a
- * run.
+ * Simulates a scenario by plain Monte Carlo for given ranges of the site factors (multipliers on failure
+ * rates and repair times). It uses the same parameter samples as a regular run.
  */
 import type { ReplicationBatch } from "../../../workers/task.ts";
 import { summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
@@ -20,7 +20,10 @@ import { type FactorRange, factorAt, factorsAt } from "./posterior.ts";
 export interface PlainRun {
   readonly model: Model;
   readonly ranges: SiteFactors<FactorRange>;
-  /** The factors of all parameter samples. A costly model simulates only the first ones. */
+  /**
+   * The site factors of every parameter sample. If the model is expensive to simulate, only the first samples
+   * are run.
+   */
   readonly factors: readonly SiteFactors[];
   /**
    * The outages of each simulated parameter sample. Their durations are already scaled by
@@ -28,7 +31,7 @@ export interface PlainRun {
    */
   readonly samples: readonly (readonly ScalableOutage[])[];
   readonly replications: number;
-  /** The observed seconds of each sample. */
+  /** The observed time of each parameter sample in seconds, summed over its replications. */
   readonly seconds: number;
   readonly accumulators: ServiceAccumulators;
 }
@@ -40,7 +43,10 @@ export interface PlainRun {
  */
 const SIZE = { years: 10_000, samples: 20, share: 0.6, least: 600_000 };
 
-/** The cost of a replication and of one recorded outage, in events. */
+/**
+ * The computing overhead of one replication and of one recorded outage, as an equivalent number of simulation
+ * events.
+ */
 const OVERHEAD = { replication: 100, outage: 10 };
 
 export class PlainRuns {
@@ -99,7 +105,9 @@ export class PlainRuns {
     };
   }
 
-  /** Returns the batches of `count` replications for each of `factors`. */
+  /**
+   * Simulates `count` replications for each entry of `factors`, and returns the result batches of each entry.
+   */
   async #simulate(factors: readonly SiteFactors[], count: number): Promise<ReplicationBatch[][]> {
     const [runner, seed, start] = [this.#runner, this.#seed, performance.now()];
     const results = factors.map((): ReplicationBatch[] => []);

@@ -1,4 +1,7 @@
-/** Updates the site factors with a log, by Bayes' rule on a grid. See docs/methods/assumptions.md. */
+/**
+ * Computes the Bayesian posterior of the site factors (multipliers on failure rates and repair times) from an
+ * outage log, on a grid. See docs/methods/assumptions.md.
+ */
 
 import { SITE_FACTORS } from "../../catalog/plausible-ranges.ts";
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
@@ -78,7 +81,10 @@ export function posteriorFactors(
   }
 }
 
-/** Returns the log likelihood of the count and of the mean duration, and so of the total downtime. */
+/**
+ * Returns the log likelihood of the observed outage count and mean duration, which together determine the
+ * total downtime.
+ */
 function logLikelihood(evidence: LogEvidence, expected: ExpectedLog): number {
   const [{ exposure, outages, timed }, { frequency }] = [evidence, expected];
   if (frequency === 0) return outages === 0 ? 0 : -Infinity;

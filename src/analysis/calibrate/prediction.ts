@@ -32,19 +32,19 @@ import type { PlainRun } from "./plain-runs.ts";
 import { type FactorRange, factorAt } from "./posterior.ts";
 
 /**
- * The number of resampled periods is `most`. It is reduced, but not below `least`, if the periods would
- * contain more than `outages` outages in total.
+ * Resampling builds `most` periods, or fewer if they would contain more than `outages` outages in total. It
+ * never builds fewer than `least`.
  */
 const PERIODS = { most: 10_000, least: 500, outages: 2_000_000 };
 
-/** What a plain run contributes to resampled periods. */
+/** The data from a plain Monte Carlo run that is reused when periods are resampled. */
 interface ResamplingBasis {
   /**
    * The site factors of the run's parameter samples. If present, they are used instead of draws from the
    * factor ranges.
    */
   readonly factors?: readonly SiteFactors[];
-  /** The planned outages of each simulated period, which keep their times. */
+  /** The planned outages of each simulated period. Resampling does not randomize their start times. */
   readonly calendars?: readonly (readonly DrawnOutage[])[];
   readonly correction?: ScalingCorrection;
 }
@@ -76,8 +76,8 @@ export function resampledPeriods(
   );
   const count = Math.max(PERIODS.least, Math.min(PERIODS.most, Math.floor(PERIODS.outages / most)));
   const [rateLevels, timeLevels] = [0, 1].map(() => shuffled(count, uniform));
-  // The time of each kind of outage's first arrival is stratified across the periods, so that the share of
-  // periods without an outage is exact.
+  // For each class of outage, the time of the first occurrence is stratified across the periods, so that the
+  // share of periods without an outage is exact.
   const firstLevels = classes.map(() => shuffled(count, uniform));
   const periods = new ServiceAccumulator(0, seconds, undefined, service);
   for (let i = 0; i < count; i++) {
@@ -136,9 +136,9 @@ function addPeriod(periods: ServiceAccumulator, drawn: DrawnOutage[]): void {
     periods.addOutage(from, total, false, 1, NONE, NONE, isPlanned ? { total, atStart: total } : undefined);
 }
 
-/** The downtime of next year in seconds, with its 90 % prediction interval. */
+/** The predicted downtime for the next year in seconds, with its 90 % prediction interval. */
 export interface YearPrediction {
-  /** The mean number of outages that are long enough for the log. */
+  /** The mean number of outages per year that last long enough to appear in the log. */
   readonly outages_per_year: number;
   readonly mean_s: number;
   readonly median_s: number;

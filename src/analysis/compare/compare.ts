@@ -34,7 +34,7 @@ import { writeStudyTables } from "../study/tables.ts";
 import { compareVariants, type Difference, servicesWithUnseenFailures } from "./comparison.ts";
 
 export interface ComparisonSetup extends MultiRunOptions {
-  /** The baseline's name for each service that the other variants have renamed. */
+  /** Maps the name of each service that the other variants renamed to its name in the baseline. */
   readonly formerNames?: ReadonlyMap<string, string>;
 }
 
@@ -47,7 +47,7 @@ export interface CompareOutcome {
   readonly interrupted: boolean;
   /** Whether this comparison replaced an earlier one in the results folder. */
   readonly replaced: boolean;
-  /** The number of varying inputs that designs.arrow omits. */
+  /** The number of inputs that differ between the variants but are left out of designs.arrow. */
   readonly omittedInputs?: number;
 }
 

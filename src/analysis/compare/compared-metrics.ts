@@ -15,8 +15,8 @@ interface ServiceComparand {
   readonly unit: string;
   readonly quantity: WidenedQuantity;
   /**
-   * Returns the metric for the service with the index `service` in each replication, divided by the observed
-   * seconds.
+   * Returns one value per replication: the metric's total for the service with index `service`, divided by
+   * the observed time in seconds.
    */
   readonly rates: (run: RunAccumulator, service: number) => Float64Array;
   /** Returns the most that `failure`, which never occurred in the run, could add to the mean of `rates`. */
@@ -85,7 +85,9 @@ export function hasSoftwareDowntime(run: RunAccumulator, service: number): boole
   return total - momentsOf(infrastructureShares(run, service)).mean > SOFTWARE_SHARE_MIN * total;
 }
 
-/** The compared metric of a service's first SLO that has a window. */
+/**
+ * The metric that compares the chance of a breach per window. It applies to a service's first windowed SLO.
+ */
 export const WINDOW_BREACH = { window_breach_chance: { label: "chance of a breach per window" } };
 
 /**
@@ -110,7 +112,10 @@ interface LossComparand {
   readonly values: (losses: LossAccumulator, run: RunAccumulator) => Float64Array;
 }
 
-/** The metrics of data loss. Each has the name of the service metric that it estimates. */
+/**
+ * The data-loss metrics on which variants are compared, keyed by the name of the corresponding service
+ * metric.
+ */
 export const COMPARED_LOSS_METRICS = {
   chance_of_data_loss: {
     label: "chance of losing data in a year",
@@ -131,7 +136,10 @@ interface PlatformComparand {
   readonly values: (run: RunAccumulator) => Float64Array;
 }
 
-/** The benefit and the costs of rebalancing. Each has the name of the platform metric that it estimates. */
+/**
+ * The metrics that compare the benefit and costs of rebalancing, keyed by the name of the corresponding
+ * platform metric.
+ */
 export const COMPARED_PLATFORM_METRICS = {
   unmet_cpu_share: { label: "share of CPU demand not served", unit: "1", values: unmetShares },
   migrations_per_year: { label: "live migrations per year", unit: "1/year", values: perYear("migrations") },

@@ -151,9 +151,9 @@ function lossDifferences(
 }
 
 /**
- * Compares one service across the variants that have it. Degraded time is compared only if any occurred, and
- * infrastructure downtime only if the remaining downtime is the same in all variants. The chance of a breach
- * is compared only if the variants have the same first windowed SLO.
+ * Compares one service across the variants that have it. Degraded time is compared only if any occurred,
+ * infrastructure downtime only if software downtime is the same in all variants, and the chance of a breach
+ * only if they have the same first windowed SLO.
  */
 function serviceDifferences(
   variants: readonly RunAccumulator[],
@@ -341,8 +341,8 @@ function pairsOf(
 }
 
 /**
- * Returns "better" if the interval of a difference is entirely below 0, "worse" if it is entirely above 0,
- * and else `otherwise`.
+ * Returns "better" if the interval of a difference is entirely below 0, and "worse" if it is entirely above
+ * 0. If it includes 0, returns the argument `otherwise`.
  */
 export function verdictOf(
   lower: number,
@@ -362,7 +362,7 @@ interface Pairing extends Pick<IntervalOptions, "uncertainty"> {
   readonly samples: readonly [Float64Array, Float64Array];
   readonly over: number;
   readonly margins: LastingMargins;
-  /** The part of `margins` that allows for unseen failures. */
+  /** The part of `margins` that allows for possible failures that never occurred in the run. */
   readonly unseen: LastingMargins;
 }
 
@@ -378,7 +378,10 @@ export function differingReplications(row: Difference): number {
   return PAIRINGS.get(row)?.differing ?? Number.NaN;
 }
 
-/** Returns the services whose unseen failures in `variant` have widened a difference in downtime. */
+/**
+ * Returns the services whose confidence interval for a downtime difference was widened to allow for failures
+ * that never occurred in the run of `variant`.
+ */
 export function servicesWithUnseenFailures(differences: readonly Difference[], variant: string): string[] {
   return differences.flatMap((row) => {
     if (row.metric !== "downtime_per_year") return [];

@@ -54,11 +54,12 @@ export function expectedChanges(differences: readonly Difference[], models: read
 }
 
 /**
- * Returns a clause for each service whose downtime is shown to rise by more than `tolerate` seconds a year.
+ * Returns a message for each service whose downtime rises by more than `tolerate` seconds per year, judged by
+ * the lower confidence bound.
  */
 export function describeDowntimeRegressions(expected: readonly Difference[], tolerate: number): string[] {
-  // A rise in infrastructure downtime counts too. That metric is less noisy, and it is compared only if the
-  // remaining downtime is the same in both versions.
+  // A rise in infrastructure downtime counts too. That metric is less noisy, and it is compared only if
+  // software downtime is the same in both versions.
   const worse = expected.filter((row) => isDowntime(row) && row.lower > tolerate);
   return [
     ...new Set(

@@ -1,4 +1,4 @@
-/** Determines from their compiled models what the variants of a comparison change. */
+/** Compares the compiled models of variants to find out in which respects they differ. */
 
 import { isSameSoftware, softwareExposures } from "../../model/causes/software.ts";
 import { isRebalanced } from "../../model/clusters.ts";

@@ -81,7 +81,10 @@ export interface ContingencyOutcome extends ContingencyTimes {
   readonly placements: readonly number[] | undefined;
   readonly failedStarts: FailedStartChances;
   readonly services: readonly ServiceContingencies[];
-  /** The same analysis of degraded time, in which `interrupting` holds the sets that degrade a service. */
+  /**
+   * The results for degraded time instead of downtime. Here, `interrupting` holds the failure sets that
+   * degrade a service.
+   */
   readonly degradations: readonly ServiceContingencies[];
   /** The disaster-recovery table, if the scenario has several sites, links or replicated data. */
   readonly recoveries: RecoveryTable | undefined;

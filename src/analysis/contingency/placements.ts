@@ -13,8 +13,8 @@ import type { Model } from "../../model/model.ts";
 import { countSets } from "./sets.ts";
 
 /**
- * The maximum number of placements to test. It estimates the probability for one failure set with a standard
- * error of at most 3.5 percentage points.
+ * The maximum number of placements to test. With this many, the probability estimated for one failure set has
+ * a standard error of at most 3.5 percentage points.
  */
 const PLACEMENTS_MAX = 200;
 /**
@@ -55,7 +55,10 @@ interface PooledEffect {
   readonly effect: number;
   shares: number;
   seconds: number;
-  /** The median downtime of each failure set. `batches` later replaces them with a single typical value. */
+  /**
+   * The median downtime of each failure set. `PooledFailureSets.batches` later replaces the list with its
+   * median.
+   */
   medians: number[];
 }
 
@@ -72,7 +75,9 @@ export class PooledFailureSets {
   /** The effects on each service, for each class of equivalent failure sets that has any effect. */
   readonly #effects = new Map<string, Map<number, PooledEffect>>();
 
-  /** `classOf` has the same number for the components that are equivalent. */
+  /**
+   * `classOf` maps each component to its equivalence class, so equivalent components have the same number.
+   */
   constructor(classOf: readonly number[], services: number, inSequence: boolean) {
     this.#classOf = classOf;
     this.#services = services;

@@ -8,7 +8,7 @@ import type { RecoveryReplication, RecoverySetup } from "../../../workers/recove
 import type { TaskFailure } from "../../../workers/task.ts";
 import { type PoolOptions, WorkerPool } from "../../runner/pool/worker-pool.ts";
 
-/** A combination of failures could not be simulated, which indicates a bug in quorate. */
+/** The error thrown if a combination of failures cannot be simulated, which indicates a bug in quorate. */
 export class ContingencyError extends Error {
   override readonly name = "ContingencyError";
 }
@@ -23,7 +23,7 @@ export class ContingencyPool extends WorkerPool<ContingencyTask, ContingencyBatc
   }
 }
 
-/** The threads that simulate the disaster-recovery table. A task is the number of a replication. */
+/** The threads that simulate the disaster-recovery table. Each task is a replication index. */
 export class RecoveryPool extends WorkerPool<number, RecoveryReplication> {
   constructor(setup: RecoverySetup, options: PoolOptions) {
     super("recoveries", setup, options);

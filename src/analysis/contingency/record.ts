@@ -60,7 +60,9 @@ export interface WorstCase {
   /** The failed components, as ascending indexes into the list of components that may fail. */
   readonly parts: readonly number[];
   readonly isLost: boolean;
-  /** The longest and the median downtime among the placements. */
+  /**
+   * The longest downtime in any tested placement, in seconds. `typical` is the median over the placements.
+   */
   readonly seconds: number;
   readonly typical: number;
   readonly probability: number;

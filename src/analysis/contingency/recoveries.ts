@@ -29,7 +29,10 @@ const WORK_MAX = 60_000;
 /** The rounding error in the difference of two simulated times, in seconds. */
 const TOLERANCE = 1e-6;
 
-/** A row of the table. A time is Infinity if the service does not recover, and NaN if it is not simulated. */
+/**
+ * A row of the disaster-recovery table. Its times are Infinity if the service does not recover, and NaN if
+ * they are not simulated.
+ */
 export type Recovery = Omit<RowOf<typeof RECOVERIES>, "variant">;
 
 export interface RecoveryTable {
@@ -76,7 +79,10 @@ function replicationsFor({ hosts, instances, services }: Model, disasters: reado
   return Math.min(REPLICATIONS_MAX, Math.max(REPLICATIONS_MIN, Math.floor(WORK_MAX / work)));
 }
 
-/** Returns the table for `results`. A service has no rows if it is always down before the loss. */
+/**
+ * Builds the disaster-recovery table from `results`. A service gets no rows if it is already down before the
+ * loss in every replication.
+ */
 export function summarizeRecoveries(
   { model: { services }, disasters, isSpread }: RecoverySetup,
   results: readonly RecoveryReplication[],

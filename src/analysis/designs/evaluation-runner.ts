@@ -59,8 +59,8 @@ export class EvaluationRunner {
 
   report(progress: Progress): void {
     const [from, to] = this.#span;
-    // More rounds may follow the replications that are planned so far, so finishing these advances the
-    // progress through only part of the span.
+    // More rounds may follow, so finishing the replications planned so far advances the progress through only
+    // part of `#span`.
     if (progress.phase === "run")
       this.#share = Math.max(
         this.#share,

@@ -11,10 +11,16 @@ import { YEAR } from "../../text/units.ts";
 import type { DesignWork } from "./simulate.ts";
 import type { TargetServices } from "./targets.ts";
 
-/** The cost of starting a replication and of collecting its rows, in events. */
+/**
+ * The computing cost of starting a replication and collecting its rows, as an equivalent number of simulation
+ * events.
+ */
 const REPLICATION_EVENTS = 300;
 
-/** The replications of one design under one seed. A search extends them until it can decide. */
+/**
+ * The simulated replications of one design with one seed. A search adds replications until the results are
+ * precise enough for a decision.
+ */
 export class Evaluation {
   readonly model: Model;
   readonly accumulator: RunAccumulator;

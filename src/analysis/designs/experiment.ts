@@ -33,14 +33,17 @@ export interface ExperimentSetup {
   /** The indexes of the services for which importance sampling is tuned. The default is all services. */
   readonly focus?: readonly number[];
   /**
-   * The findings of an earlier search for lasting effects (harm that outlasts a repair), on a version of this
-   * design with more faults. If present, the search is not repeated.
+   * The results of an earlier probe for lasting effects (harm that outlasts a repair), run on a version of
+   * this design with more faults. If present, the probe is not repeated.
    */
   readonly probed?: LastingFindings;
 }
 
 export class Experiment {
-  /** The replications that the baseline needs to sample its unlucky placements and lasting effects, or 0. */
+  /**
+   * The minimum number of replications needed to sample the baseline's rare harmful placements and lasting
+   * effects, or 0 if it has none.
+   */
   leastReplications = 0;
   readonly #runner: EvaluationRunner;
   readonly #setup: ExperimentSetup;
@@ -54,8 +57,8 @@ export class Experiment {
   }
 
   /**
-   * Creates an experiment, and tunes importance sampling on the designs in `tuned`, of which the first is the
-   * baseline. All other designs use a merger of those plans.
+   * Creates an experiment, and tunes an importance sampling plan for each design in `tuned`. The first of
+   * them is the baseline. All other designs use one plan merged from the tuned plans.
    */
   static async open(
     runner: EvaluationRunner,
@@ -107,7 +110,10 @@ export class Experiment {
     return this.#plans.get(design);
   }
 
-  /** Returns an experiment with this one's plans, on a fresh `seed` and with sampled parameters. */
+  /**
+   * Returns a new experiment that reuses the importance sampling plans, but uses `seed` and samples the
+   * uncertain parameters.
+   */
   repeatedWith(seed: string): Experiment {
     const experiment = new Experiment(this.#runner, { ...this.#setup, seed, samplesParameters: true });
     for (const [design, plan] of this.#plans) experiment.#plans.set(design, plan);
@@ -146,13 +152,13 @@ export class Experiment {
   }
 }
 
-/** The least branches per replication for each class of the services' own faults. */
+/** The minimum number of branches per replication for each class of faults in the services themselves. */
 const OWN_FAULT_BRANCHES = 40;
 
 /**
  * Returns `plan` with enough branches for the services' own faults. These branches are cheap, but the pilot
- * allots few of them, because it optimizes the estimate of total downtime and not that of a difference of a
- * few percent.
+ * allots few of them: it optimizes for total downtime, not for detecting a difference of a few percent
+ * between designs.
  */
 function withOwnFaultsForced(plan: BranchPlan, model: Model): BranchPlan {
   const own = serviceFaultSources(model, servicesWithIsolatedFaults(model));

@@ -96,7 +96,9 @@ export const SEARCH_FIELDS = {
   seed: z.string(),
   confidence: z.number().gt(0).lt(1),
   interrupted: z.boolean(),
-  /** Warnings about the import's gaps that the scenario has not yet filled. */
+  /**
+   * Warnings about information that the import could not determine and that the scenario does not yet supply.
+   */
   diagnostics: z.array(WARNING).optional(),
   tables: z.record(z.string(), z.int().nonnegative()),
   timing: z.object({ workers: z.number(), wall_s: z.number(), events: z.number() }),
@@ -123,8 +125,8 @@ export function meanDifference(differences: Float64Array, confidence: number): I
 }
 
 /**
- * Returns whether `better` has less downtime than `worse` across the plausible range, or undefined if the
- * scenario has no assumed values.
+ * Returns whether `better` has less downtime than `worse` across the plausible ranges of the assumed
+ * (default) rates and times. Returns undefined if the scenario has no assumed values.
  */
 export function isAlwaysBetter(
   better: DowntimeResponse,

@@ -20,8 +20,8 @@ export function scenarioFiles(
 ): Map<string, string> {
   const scenario: RawMap = { ...withSharedRanges(resolved), variants };
   if (isMap(scenario.gaps)) {
-    // A merged file does not show which values the user supplied, so gaps that the user has filled would be
-    // reported again. Only the open gaps are kept.
+    // A merged file does not show which values the user supplied, so import gaps (missing information) that
+    // the user has filled would be reported again. Only the unfilled gaps are kept.
     const open = new Set(importGapWarnings(resolved, compile(resolved)).map(({ figures }) => figures.gap));
     scenario.gaps = Object.fromEntries(Object.entries(scenario.gaps).filter(([name]) => open.has(name)));
   }
@@ -31,7 +31,8 @@ export function scenarioFiles(
     scenario.script = isMap(scenario.script) ? { ...scenario.script, file: names.log } : names.log;
     files.set(names.log, resolved.files[log]);
   }
-  // A name may contain any of the line breaks of YAML, which must not end a comment.
+  // A name in the header may contain any character that YAML treats as a line break, so each resulting line
+  // gets its own `#`.
   const comment = header
     .flatMap((line) => line.split(/[\n\r\u0085\u2028\u2029]/))
     .map((line) => `# ${line}`.trimEnd());
@@ -46,8 +47,8 @@ function withSharedRanges({ written, ranges }: Resolved): RawMap {
   const scenario: RawMap = JSON.parse(JSON.stringify(written));
   const first = new Map<string, unknown>();
   for (const range of ranges) {
-    // An uncertain range can also stand inside a key instead of being a value. The map that has that key is
-    // then the shared object.
+    // An uncertain range can also be written inside a map key instead of as a value. In that case, the map
+    // that contains the key is the shared object.
     const path: KeyPath =
       valueAt(scenario, [...range.path, "unknown"]) === undefined ? range.path.slice(0, -1) : range.path;
     const key = `${range.input} ${JSON.stringify(valueAt(scenario, path))}`;

@@ -7,13 +7,13 @@ import type { Model } from "../../model/model.ts";
 import { inOrder } from "../../runner/pool/in-order.ts";
 import { type ReplicationRange, replicate } from "../../runner/pool/replicate.ts";
 
-/** Some replications of one design. */
+/** A range of replications to simulate for one design, with the callbacks that receive the results. */
 export interface DesignWork {
   readonly runner: ReplicationRunner;
   readonly range: ReplicationRange;
   /** Receives the batches in order. */
   readonly record?: { add(batch: ReplicationBatch): void };
-  /** Called after each complete stage. Returns the number of further replications, or 0. */
+  /** Called each time the requested replications finish. Returns how many more to run, or 0 to stop. */
   readonly further?: () => number;
   /** Called when the range is complete or interrupted. */
   readonly finish?: () => void;
@@ -25,7 +25,10 @@ interface DesignControls {
   readonly signal?: AbortSignal;
 }
 
-/** Runs the work of each of `designs`, which is prepared only when its turn comes. */
+/**
+ * Simulates the replications of each of `designs`. `workOf` is called for a design only when that design is
+ * about to start.
+ */
 export async function simulateDesigns<T>(
   designs: readonly T[],
   workOf: (design: T) => DesignWork,

@@ -14,7 +14,9 @@ export interface SloStatus {
   readonly service: number;
   readonly objective: string;
   readonly verdict: SloVerdict;
-  /** The estimated share of the SLO's error budget that the design uses. Above 1, it misses the SLO. */
+  /**
+   * The estimated share of the SLO's error budget that the design uses. A value above 1 exceeds the budget.
+   */
   readonly use: number;
   /** Whether other plausible values of the assumed rates and repair times would reverse the verdict. */
   readonly isInDoubt?: boolean;

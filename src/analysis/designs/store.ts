@@ -24,17 +24,22 @@ export interface SearchRequest extends SearchControls {
   readonly version: string;
   /** The results folder. If it is absent, nothing is written. */
   readonly folder?: string;
-  /** If true, an interruption leaves the stored result as it is. */
+  /**
+   * Whether this search resumes an earlier one. If so, an interruption leaves the stored result unchanged.
+   */
   readonly resumes?: boolean;
 }
 
 export interface SearchOutcome<T> {
-  /** The fields of run.json that belong to the command. */
+  /** The fields of run.json that are specific to the command (`advise` or `size`). */
   readonly body: T;
-  /** The rows of the table and the texts of further files. If absent, an earlier result is kept. */
+  /**
+   * The table rows and additional files to write to the results folder. If absent, any earlier result is
+   * kept.
+   */
   readonly stored?: {
     readonly rows: readonly Record<string, CellValue>[];
-    /** Further tables with their rows. */
+    /** Additional tables to write, each paired with its rows. */
     readonly more?: readonly (readonly [Table, readonly Record<string, CellValue>[]])[];
     readonly files: ReadonlyMap<string, string>;
   };

@@ -7,16 +7,19 @@ import { hasObjective } from "../../model/services.ts";
 export interface TargetServices {
   /** The indexes of the services, which are the same in every design. */
   readonly services: readonly number[];
-  /** The weight of each of `services`: its price relative to the highest, or 1 without prices. */
+  /**
+   * The weight of each of `services`: the price of its downtime divided by the highest such price, or 1 if
+   * downtime has no price.
+   */
   readonly weights: readonly number[];
   /** The highest price of a second of downtime, or undefined if downtime has no price. */
   readonly price: number | undefined;
 }
 
 /**
- * Returns the target services, which are those whose downtime has a price. Without prices, they are the
- * services with an SLO and the entry points. If there are no entry points, the services that are not internal
- * and that nothing depends on take their place.
+ * Returns the services whose downtime has a price. Without prices, returns the services with an SLO plus the
+ * entry points. If there are no entry points, it uses the non-internal services that nothing depends on
+ * instead.
  */
 export function targetsOf(model: Model): TargetServices {
   const priced = model.cost?.downtime.filter(({ perSecond }) => perSecond > 0) ?? [];

@@ -13,8 +13,8 @@ import type { Analysis } from "./analysis.ts";
  */
 const DIGITS = 4;
 /**
- * The number of significant digits written for a lognormal distribution with a small sigma, whose median and
- * 95th percentile differ only in later digits.
+ * The number of significant digits for a lognormal distribution with a small sigma. It needs more digits,
+ * because its median and 95th percentile are nearly equal.
  */
 const DIGITS_NARROW = 8;
 /** The sigma below which a lognormal distribution counts as narrow. */
@@ -43,7 +43,8 @@ export type ScenarioDistribution = {
 const SHAPE_MIN = 0.05;
 const SHAPE_MAX = 1000;
 /**
- * About the age of the universe, in seconds. A larger fitted mean shows that the data do not determine it.
+ * The upper limit on a fitted mean, in seconds, which is about the age of the universe. A larger value shows
+ * that the data do not determine the mean.
  */
 const DURATION_MAX = 5e17;
 

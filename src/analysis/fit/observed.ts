@@ -12,7 +12,8 @@ export interface ObservedTimes {
   readonly ended: number[];
   readonly censored: number[];
   /**
-   * The time unit in which log-likelihoods are reported, since they depend on it: the file's unit, or hours.
+   * The time unit used to compute the reported log-likelihoods, whose values depend on the unit. It is the
+   * file's unit, or else hours.
    */
   readonly unit: string;
   /** The labels for complete and censored observations, such as "failures" and "still running". */

@@ -15,7 +15,7 @@ export interface ScenarioVersion {
 
 /**
  * The services that were renamed, removed or added between two versions. The lists name a set of identical
- * services once, without its members.
+ * services once, by its scenario key, instead of naming each member.
  */
 export interface ServiceMatch {
   /** The former name of each renamed service, by its current name. */
@@ -87,7 +87,8 @@ export function matchServices(
         );
     match(from, to);
   }
-  // One match can reveal another, because services refer to each other by name.
+  // After any match, start again with the strongest signature. One match can reveal another, because services
+  // refer to each other by name.
   for (let level = 0; level < SIGNATURES.length; ) {
     const [froms, tos] = [old, current].map((side) => uniquelyDescribed(side, SIGNATURES[level]));
     const shared = [...froms].filter(([signature]) => tos.has(signature));
@@ -105,7 +106,9 @@ export function matchServices(
   return { formerNames, renamed, removed: [...old.unmatched.keys()], added: [...current.unmatched.keys()] };
 }
 
-/** Returns the key under which the scenario defines a service, which the members of a set share. */
+/**
+ * Returns the scenario key that defines a service. All members of a set of identical services share one key.
+ */
 function keyOf({ name, oneOf = name }: Pick<Service, "name" | "oneOf">): string {
   return oneOf;
 }

@@ -25,7 +25,7 @@ const listed = (names: readonly string[]): string => nameList(names, 3, " and ")
 
 /**
  * Returns a clause for each reason why the change fails the gate. `failOn` is the mildest SLO verdict that
- * fails it.
+ * counts as a failure.
  */
 export function gateFailures(evidence: GateEvidence, request: GateRequest, failOn: string): string[] {
   const { models, match, expected } = evidence;
@@ -83,8 +83,8 @@ function newlyMissed({ runs, match, expected }: GateEvidence, failOn: string): s
     const isNoise = changes.length > 0 && changes.every(({ verdict }) => verdict === "undecided");
     return thresholds.flatMap(({ words, verdict, measure }) => {
       const same = earlier.find((slo) => slo.words === words);
-      // If the target of an SLO was edited, the SLO is compared with the earlier one of the same measure that
-      // it replaces.
+      // If the target of an SLO was edited, compare it with the SLO that it replaces: an earlier SLO with the
+      // same measure that no longer exists.
       const was =
         same ??
         earlier.find(

@@ -67,7 +67,10 @@ function settingsIn(values: Resolved["values"], raw: Resolved["raw"]): EditableS
     const cluster = keys[0] === "clusters" && keysAt("clusters").length > 1 ? `${keys[1]}/` : "";
     return [{ heading: "Failure rates", label: `${cluster}${owner} ${failure}: ${RATES[key]}`, path, value }];
   });
-  /** Returns the settings among `labels` that have an effective value under the scenario key `owner`. */
+  /**
+   * Returns a setting for each entry of `labels` that has an effective value. The keys of `labels` are paths
+   * relative to the scenario path `owner`.
+   */
   const present = (heading: string, owner: readonly string[], labels: typeof DATA_KEYS): EditableSetting[] =>
     Object.entries(labels).flatMap(([keys, label]) => {
       const path = pathText([...owner, ...keys.split(".")]);

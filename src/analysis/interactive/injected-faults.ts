@@ -128,8 +128,7 @@ export function faultsDivergeAt(first: readonly InjectedFault[], second: readonl
 
 /**
  * Converts `faults` to script entries. A failure that is never repaired gets the duration `horizon`, in
- * seconds. The duration (key `for`) cannot be omitted: if the failed component is an instance, it would then
- * restart instead of staying down.
+ * seconds, because a failed instance would restart instead of staying down if its entry had no `for`.
  */
 export function scriptOf(faults: readonly InjectedFault[], horizon: number): Record<string, string>[] {
   return faults

@@ -119,8 +119,8 @@ export class Recorder {
   }
 
   /**
-   * Returns, for each of the `actions`, the service interruptions that it would cause in the next `within`
-   * seconds if it were applied at `time`, in seconds. It assumes that no other new failure occurs.
+   * Forecasts the service interruptions that each of the `actions` would cause if it were applied at `time`.
+   * The forecast covers the next `within` seconds and assumes no other new failure. `time` is in seconds.
    */
   lookAhead(time: number, actions: readonly UserAction[], within: number): Interruption[][] {
     this.#goTo(time);

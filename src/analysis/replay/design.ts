@@ -88,8 +88,8 @@ export async function tuneDesign(
   const pool = new ReplicationPool({ models: [model], migrations: false }, { workers });
   const focus = [model.services.findIndex(({ name }) => name === service)];
   try {
-    // Passing an empty `probed` skips the search for harm that outlasts a repair. That search only widens
-    // confidence intervals, which a replay does not report.
+    // Passing an empty `probed` skips the search for lasting effects, which are harms that outlast a repair.
+    // That search only widens confidence intervals, which a replay does not report.
     const options = { method: design?.method, seed, focus, probed: {}, onProgress };
     return (await chooseSampling([pool.runner()], [model], options))?.[0].runner.plan;
   } finally {

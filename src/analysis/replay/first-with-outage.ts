@@ -3,9 +3,8 @@ import type { Model } from "../../model/model.ts";
 import { beginSampledPath } from "../../runner/replay/sample-path.ts";
 
 /**
- * The limits of the search for a replication with an outage, which keep it to a second or two. The search
- * picks a replay in which something happens. It is skipped for scenarios with more than `hosts` hosts, where
- * every replication has component failures to watch.
+ * The limits that keep the search for a replication with an outage to a second or two. The search is skipped
+ * for scenarios with more than `hosts` hosts, where every replication has component failures to watch.
  */
 const SEARCH_LIMITS = { replications: 20, events: 300_000, hosts: 100 };
 const SLICES = 50;

@@ -52,11 +52,14 @@ export interface ReplaySelection {
    */
   readonly omittedIncidents: number;
   /**
-   * The number of delays, which are blocked drains and waiting rollouts, that were left out because of the
-   * limit on incidents shown.
+   * The number of blocked drains and waiting rollouts that were left out because of the limit on incidents
+   * shown.
    */
   readonly omittedDelays: number;
-  /** The time in seconds from which events are missing because there were more than `EVENTS_MAX`. */
+  /**
+   * The simulated time, in seconds, at which the collection of events stopped because it reached
+   * `EVENTS_MAX`. It is undefined if no events were cut off.
+   */
   readonly cutAt: number | undefined;
 }
 
@@ -78,7 +81,10 @@ export const EVENTS_MAX = 500_000;
 export const TEXT_LIMITS: IncidentLimits = { incidents: 5, contributing: 4 };
 export const JSON_LIMITS: IncidentLimits = { incidents: Infinity, contributing: Infinity };
 
-/** Times in a query are rounded to this many seconds. */
+/**
+ * The resolution of the times in a query, in seconds. Events are collected for this much longer, to allow for
+ * rounding.
+ */
 const TIME_RESOLUTION = 0.1;
 
 /**
@@ -167,8 +173,8 @@ function matchingOutages(model: Model, { outages }: ReplayOverview, query: Repla
 }
 
 /**
- * Returns the numbers of the incidents that match the query, in the field `incidents`. That field is
- * undefined if every incident matches. The number `NONE` stands for events that belong to no incident.
+ * Selects the incidents that match the query. The result's `incidents` holds their numbers, or is undefined
+ * if every incident matches. The number `NONE` stands for events that belong to no incident.
  */
 function matchingIncidents(
   outages: readonly ReplayedOutage[],

@@ -19,7 +19,10 @@ import { groupsOfVms, totalsNeedingCapacity, UNSIMULATED_VM_KINDS, vcpuCounter }
 type Amounts = Record<(typeof RECONCILED_AMOUNTS)[number], number>;
 type Entry = readonly [fate: AccountRow["fate"], item: string, reason: string, amounts: Partial<Amounts>];
 
-/** The kinds of exported totals that do not overlap, and together cover everything in the exports. */
+/**
+ * The categories of VMs in the exports. They do not overlap, and together they cover everything that was
+ * exported.
+ */
 const LISTED: readonly ExportedKind[] = [
   "running",
   "stopped",
@@ -238,7 +241,10 @@ function vmEntries(
   ];
 }
 
-/** Returns the entries of the exported VMs that are not simulated. */
+/**
+ * Returns the reconciliation entries for exported VMs that are not simulated, such as stopped VMs and
+ * templates.
+ */
 function idleEntries(
   exported: Partial<Record<ExportedKind, ExportedTotal>> | undefined,
   isKept: (kind: ExportedKind) => boolean,

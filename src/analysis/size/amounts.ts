@@ -1,4 +1,4 @@
-/** Formats the amounts in a sizing. */
+/** Formats and rounds the numbers and byte sizes that `quorate size` reports. */
 
 /** Formats a number with three significant digits, or as a whole number from 100 upward. */
 export function amountText(amount: number): string {

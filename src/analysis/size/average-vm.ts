@@ -1,4 +1,6 @@
-/** Measures the downtime of an average VM, on a stratified sample of VMs that each get a service. */
+/**
+ * Measures the downtime of an average VM by taking a stratified sample of VMs and adding a service for each.
+ */
 import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { hasObjective } from "../../model/services.ts";
@@ -58,8 +60,8 @@ export function withSampledVms(design: HostDesign): HostDesign {
 export type WeightedServices = Pick<TargetServices, "services" | "weights">;
 
 /**
- * Returns the sampled services and the weights with which their downtimes add up to that of an average VM.
- * With `cluster`, returns only the services of that cluster's VMs.
+ * Returns the services of the sampled VMs, with weights such that the weighted sum of their downtimes is the
+ * downtime of an average VM. With `cluster`, returns only the services of that cluster's VMs.
  */
 export function averageVmIn(model: Model, cluster?: string): WeightedServices {
   const clusterOf = (vm: number): string =>

@@ -76,8 +76,8 @@ export function describeSized(
 }
 
 /**
- * Lists the previously described designs whose downtime differs significantly from this one's, each with
- * whether that ranking holds across the plausible range.
+ * Lists the designs in `earlier` whose downtime differs significantly from this design's. Each entry says
+ * whether the ranking holds over the plausible range of the assumed inputs.
  */
 function orderOf(
   evaluation: Evaluation,

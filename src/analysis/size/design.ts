@@ -19,7 +19,10 @@ import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { type DesignFailure, designFailures } from "../../warnings/overload/design-failures.ts";
 
-/** The `count` of each host group that runs VMs, by its dotted path. */
+/**
+ * The `count` of each host group that runs VMs, keyed by its scenario path, such as
+ * `clusters.prod.hosts.esx.count`.
+ */
 export type HostCounts = Readonly<Record<string, number>>;
 
 export interface HostDesign {
@@ -35,7 +38,7 @@ export interface SizingTerms {
   readonly growthGroups: readonly string[];
   /** The share of CPU, memory and disk that stays free after the worst failure. */
   readonly headroom: number;
-  /** The most vCPUs per thread after the worst failure. */
+  /** The maximum number of vCPUs per hardware thread after the worst failure. */
   readonly vcpuRatio: number;
   readonly keepsArrays: boolean;
 }
@@ -44,7 +47,7 @@ export interface SizingTerms {
 export interface HostGroupTraits {
   /** The product of the cores and the memory of one host. */
   readonly size: number;
-  /** A key that two host groups share if the same mandatory affinity rules allow VMs on them. */
+  /** A key that is equal for host groups that are allowed by the same mandatory host affinity rules. */
   readonly pins: string;
   /** A key that is equal for groups in the same locations. */
   readonly places: string;
@@ -60,21 +63,27 @@ export interface SizedCluster {
   readonly pinnedTo: ReadonlyMap<string, number>;
   readonly today: HostCounts;
   readonly hostsToday: number;
-  /** The cores of today's largest host. */
+  /** The highest number of cores of any of the cluster's current hosts. */
   readonly mostCores: number;
   readonly traits: Readonly<Record<string, HostGroupTraits>>;
   /**
-   * The vCPUs of a VM in each instance group today. On another platform, the model may limit them to the
-   * cores of one host.
+   * The current number of vCPUs per VM, by instance group name. On another platform, the model may cap this
+   * number at the cores of one host.
    */
   readonly vcpus: ReadonlyMap<string, number>;
-  /** Set only for a standby cluster, which runs no VMs today. These are its total cores and memory. */
+  /**
+   * The total cores and memory of a standby cluster, which runs no VMs today. It is absent for any other
+   * cluster.
+   */
   readonly standby?: { readonly cores: number; readonly memory: number };
   /** The sizing options. They are absent for the baseline, which is today's site. */
   readonly terms?: SizingTerms;
 }
 
-/** Returns the clusters to size: those of physical hosts that run VMs or are standby clusters for them. */
+/**
+ * Returns the clusters to size. These are the clusters of physical hosts that either run VMs or stand by to
+ * take them over.
+ */
 export function sizedClusters({ resolved: { scenario, written }, model }: HostDesign): SizedCluster[] {
   return model.clusters.flatMap((cluster) => {
     const { name, platform, hosts, instances } = cluster;
@@ -146,8 +155,8 @@ export function clusterIn(model: Model, sized: SizedCluster): Cluster {
 }
 
 /**
- * Returns the hosts that can run VMs. Dedicated controllers are excluded by their lack of disks, because the
- * rules that normally keep VMs off them do not exist in a cluster without VMs.
+ * Returns the hosts that can run VMs. Dedicated controllers are recognized by their lack of disks and left
+ * out, because a cluster without VMs has no placement rules that would exclude them.
  */
 export function vmHostsOf(model: Model, cluster: Cluster): number[] {
   return hostsForInstances(model, cluster).filter(

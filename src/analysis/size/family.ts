@@ -1,4 +1,7 @@
-/** Defines a design family: all designs on one platform, which differ only in their numbers of hosts. */
+/**
+ * Defines a design family: the candidate designs for one platform, which differ only in their numbers of
+ * hosts.
+ */
 
 import { PRODUCTION } from "../../catalog/production.ts";
 import { compile } from "../../scenario/compile/compile.ts";
@@ -34,7 +37,10 @@ export interface DesignInputs {
   readonly host?: TargetHost;
   /** The share by which the load grows, such as 0.2. */
   readonly growth?: number;
-  /** The most vCPUs per thread after a failure. The default is 4, or today's ratio if that is higher. */
+  /**
+   * The maximum number of vCPUs per hardware thread after a failure. The default is 4, or today's ratio if
+   * that is higher.
+   */
   readonly vcpuRatio?: number;
   /** The share of CPU, memory and disk that stays free after a failure, such as 0.1. */
   readonly headroom?: number;
@@ -53,13 +59,16 @@ export class DesignFamily {
   /** The keys of the services that still exist after the move to the platform. */
   readonly services: readonly string[];
   readonly #today: HostDesign;
-  /** The scenario on the platform, with the target's hosts and storage. */
+  /** The scenario after the move to the platform, with the requested host size and storage applied. */
   readonly #target: Resolved;
   readonly #variant: RawMap;
   readonly #patch: RawMap;
   readonly #known = new Map<string, HostDesign | ScenarioError>();
 
-  /** `variant` moves the scenario to the platform. Throws a ScenarioError if it is invalid. */
+  /**
+   * `variant` holds the changes that move the scenario to the platform. Throws a ScenarioError if the
+   * resulting scenario is invalid.
+   */
   constructor(
     today: HostDesign,
     variant: RawMap,
@@ -133,8 +142,8 @@ export class DesignFamily {
   }
 
   /**
-   * The check that fails at any number of hosts, because the platform's overhead uses up a whole host or
-   * leaves too few cores for some VM. It is undefined if the hosts are large enough.
+   * A failed check if the hosts are too small however many there are, or else undefined. A host is too small
+   * if the platform's overhead uses it up or leaves too few cores for some VM.
    */
   get tooSmall(): FailedCheck | undefined {
     for (const { name, today } of this.clusters)
@@ -252,8 +261,8 @@ export class DesignFamily {
   }
 
   /**
-   * Returns `cluster` with the host groups that remain after the move to the platform, or nothing if none
-   * remains. Dedicated controllers are not sized.
+   * Returns a list that holds `cluster`, reduced to the host groups that remain after the move to the
+   * platform. The list is empty if no group remains. Dedicated controllers are not sized.
    */
   #keptIn({ scenario }: Resolved, cluster: SizedCluster): SizedCluster[] {
     const kept = Object.entries(cluster.today).filter(([path]) => {
@@ -273,7 +282,10 @@ function controllersPath({ name }: SizedCluster): string {
   return pathText(["clusters", name, "hosts", "controllers"]);
 }
 
-/** Returns a design with further `changes`, or the reason why that is invalid. */
+/**
+ * Applies further `changes` to a design. Returns the new design, or a ScenarioError if the changes make it
+ * invalid.
+ */
 export function hostDesignWithChanges(
   { resolved: { asWritten, overrides }, counts }: HostDesign,
   changes: RawMap,

@@ -1,4 +1,4 @@
-/** Adds the VMs of planned growth. */
+/** Adds VMs to a cluster to represent the planned growth of its load. */
 import { groupsOf } from "../../scenario/compile/groups.ts";
 import type { Resolved } from "../../scenario/load/load.ts";
 import { pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
@@ -19,8 +19,8 @@ export interface PlannedGrowth {
 
 /**
  * Returns the patch that raises CPU, demand, memory and data by the share `growth`. It adds VMs of the mean
- * size and one smaller VM for the remainder. Dividing the added load evenly could make a larger growth easier
- * to place than a smaller one.
+ * size and one smaller VM for the remainder, because an even split could make a larger growth easier to place
+ * than a smaller one.
  */
 export function growthOf({ scenario, written }: Resolved, cluster: string, growth: number): PlannedGrowth {
   const groups = groupsOf(scenario, cluster).map(({ spec }) => spec);

@@ -51,7 +51,7 @@ export function checksFailedByCurrentEstate(current: HostDesign): NonNullable<Si
   });
 }
 
-/** Returns the number of running VMs whose disk has the assumed size. */
+/** Returns the number of running VMs whose disk size is unknown, and therefore assumed. */
 export function unknownDisksIn(
   { resolved: { scenario, written } }: HostDesign,
   { name }: SizedCluster,
@@ -60,8 +60,8 @@ export function unknownDisksIn(
     const group = valueAt(written, ["clusters", name, "instances", key]);
     return group === undefined || valueAt(group, ["disk"]) !== undefined ? 0 : spec.count;
   });
-  // An import writes the assumed disk size into the estate, so only the recorded gap shows that the real size
-  // was unknown.
+  // An import writes the assumed disk size into the estate, so only the `missing-disk-sizes` entry in `gaps`
+  // shows that the real size was unknown.
   const isOpen = scenario.gaps?.["missing-disk-sizes"] !== undefined;
   return Math.max(unstated, isOpen ? (scenario.exported?.[name]?.running?.unknownDisks ?? 0) : 0);
 }

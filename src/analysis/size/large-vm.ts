@@ -6,7 +6,10 @@ import { clusterIn, type HostDesign, type SizedCluster, vmHostsOf } from "./desi
 import type { FailedCheck } from "./sizing.ts";
 import { groupsOfVms } from "./usage.ts";
 
-/** A VM that takes this share of a host may fit nowhere, although the cluster has enough free capacity. */
+/**
+ * The share of an average host from which a VM counts as large. Such a VM may fit on no host, although the
+ * cluster has enough free capacity in total.
+ */
 const LARGE_SHARE = 0.2;
 
 export interface LargeVm {
@@ -15,7 +18,10 @@ export interface LargeVm {
   readonly memory: number;
 }
 
-/** Returns the VM that takes the largest share of an average host, if that share is large. */
+/**
+ * Returns the VM that takes the largest share of an average host's memory or CPU, or undefined if that share
+ * is below `LARGE_SHARE`.
+ */
 export function largeVmOf({ model }: HostDesign, sized: SizedCluster): LargeVm | undefined {
   const cluster = clusterIn(model, sized);
   const hosts = vmHostsOf(model, cluster).map((host) => model.hosts[host]);
@@ -32,7 +38,10 @@ export function largeVmOf({ model }: HostDesign, sized: SizedCluster): LargeVm |
   return { name: realName, vcpus: groups[largest].cpu, memory: groups[largest].memory };
 }
 
-/** Adds `vm` to `failed` as its likely cause, unless the check does not depend on the size of any VM. */
+/**
+ * Returns the failed check with `vm` named as its likely cause. The check is unchanged if there is no `vm`,
+ * or if the check does not depend on VM sizes.
+ */
 export function withVmAsCause(failed: FailedCheck, vm: LargeVm | undefined): FailedCheck {
   if (vm === undefined || failed.check === "quorum" || failed.check === "scenario") return failed;
   const advice = `The largest VM is ${vm.name}, with ${amountText(vm.vcpus)} vCPUs and ${gibText(vm.memory)}. Set hosts aside for it with "in", make it smaller, or use larger hosts.`;

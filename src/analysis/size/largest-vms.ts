@@ -9,7 +9,10 @@ import type { HostDesign, SizedCluster } from "./design.ts";
 import { type Machine, machinesOf, runsVms } from "./machines.ts";
 import type { FailedCheck } from "./sizing.ts";
 
-/** A host reports slightly less memory than is installed, so a VM may exceed that figure by this factor. */
+/**
+ * The factor by which a VM's memory may exceed a host's reported memory, because a host reports slightly less
+ * than is installed.
+ */
 const NOMINAL = 1.01;
 
 /** A resource requirement of one VM, memory or vCPUs, that a single host must satisfy. */
@@ -17,7 +20,7 @@ interface Need {
   readonly check: "memory" | "CPU";
   readonly name: string;
   readonly amount: number;
-  /** The amount in words. */
+  /** The amount formatted with its unit for messages, such as "64 vCPUs". */
   readonly size: string;
   readonly offeredBy: (machine: Machine) => number;
   readonly offerText: (amount: number) => string;
@@ -44,7 +47,7 @@ function needsOf({ resolved: { scenario } }: HostDesign, sized: SizedCluster): N
   }
   if (isKept(widest)) {
     const vcpus = widest.cpu ?? 0;
-    // The VM runs on today's hosts, so they must have at least this many threads per core.
+    // The minimum number of threads per core that today's hosts must have, given that this VM runs on them.
     const proven = Math.ceil(vcpus / sized.mostCores);
     needs.push({
       check: "CPU",
@@ -58,7 +61,10 @@ function needsOf({ resolved: { scenario } }: HostDesign, sized: SizedCluster): N
   return needs;
 }
 
-/** Returns the check that fails at any number of hosts, because no host of `design` can hold some VM. */
+/**
+ * Returns a failed check if some VM is too large for every host of `design`. Adding hosts cannot fix such a
+ * failure.
+ */
 export function oversizedVm(design: HostDesign, sized: SizedCluster): FailedCheck | undefined {
   const machines = machinesOf(design, sized).filter(runsVms);
   for (const { check, name, amount, size, offeredBy, offerText } of needsOf(design, sized)) {

@@ -18,7 +18,8 @@ import {
 import { controlQuorums } from "./machines.ts";
 
 /**
- * The locations of one kind, such as rooms, over which a cluster is spread. It must survive the loss of each.
+ * The locations of one kind, such as rooms, over which a cluster is spread. The cluster must survive the loss
+ * of each.
  */
 interface Division {
   readonly level: string;
@@ -26,8 +27,9 @@ interface Division {
 }
 
 /**
- * Returns the kind of location, such as rooms, that divides the cluster into the fewest parts, or undefined
- * if none does. A division into two locations counts only if together they hold all hosts.
+ * Returns the coarsest split of the cluster into locations of one kind, such as rooms, or undefined if there
+ * is none. The coarsest split has the fewest locations. A split into two counts only if together they hold
+ * all hosts.
  */
 export function coarsestLocationSplit(model: Model, sized: SizedCluster): Division | undefined {
   const cluster = clusterIn(model, sized);
@@ -76,8 +78,8 @@ function witnessOf(
 }
 
 /**
- * Moves all data to the platform's own storage if `isOwn`, and stretches a distributed datastore that spans
- * two locations. `target` is the scenario on that platform.
+ * Returns the patch that moves all data to the platform's own storage if `isOwn`, and that stretches a
+ * distributed datastore if it spans two locations. `target` is the scenario on that platform.
  */
 export function storagePatch(
   today: HostDesign,

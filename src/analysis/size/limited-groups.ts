@@ -21,9 +21,9 @@ export function limitedGroupsOf({ scenario }: Resolved, name: string): string[] 
  * `name`.
  */
 export function removeHostLimitsPatch(target: Resolved, name: string): RawMap {
-  // With dedicated controllers, the restriction is replaced by the whole cluster, which is safe because they
-  // have no disks. Otherwise `in` is removed, because naming the cluster would let VMs run on its
-  // controllers.
+  // If the platform has dedicated controllers, `in` is set to the whole cluster, which is safe because the
+  // controllers have no disks for VMs. Otherwise `in` is removed, because naming the cluster would let VMs
+  // run on its controllers.
   const { on } = target.scenario.clusters[name];
   const places = on.management?.controllers === "apart" ? name : null;
   return Object.fromEntries(

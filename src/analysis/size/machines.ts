@@ -16,7 +16,7 @@ export interface Machine {
   readonly threadsPerCore: number | undefined;
   readonly sockets: number | undefined;
   readonly memory: number;
-  /** What is left for VMs. */
+  /** The capacity that is left for VMs after the platform's overhead, with memory in bytes. */
   readonly free: { readonly cores: number; readonly threads: number; readonly memory: number };
 }
 

@@ -14,8 +14,9 @@ import { averageVmIn, withSampledVms } from "./average-vm.ts";
 import type { HostDesign } from "./design.ts";
 
 /**
- * A design is simulated in growing rounds. The `first` has this many replications. The rounds end when the
- * relative half-width of the interval is within `precision`, or when the simulated `work` reaches its limit.
+ * A design is simulated in growing rounds, starting with `first` replications unless it has uncertain
+ * parameters. The rounds end when the interval's relative half-width is within `precision`, or when the
+ * computing cost reaches `work`, in simulated events.
  */
 const ROUNDS = { first: 12, precision: 0.07, work: 4_000_000 };
 
@@ -32,8 +33,8 @@ export interface MeasurementOptions {
 const MEASURED = new WeakMap<HostDesign, HostDesign>();
 
 /**
- * Returns `design` with its sampled VMs. The result is cached, because an experiment reuses earlier
- * replications only for the identical object.
+ * Returns `design` with a service added for each sampled VM. The result is cached, because an experiment
+ * reuses earlier replications only for the same design object.
  */
 function measured(design: HostDesign): HostDesign {
   const known = MEASURED.get(design) ?? withSampledVms(design);
@@ -80,7 +81,10 @@ export class PlatformMeasurement {
     return evaluation;
   }
 
-  /** Returns the largest share of an error budget that `design` uses, or 0 if it is within all of them. */
+  /**
+   * Returns the highest ratio of use to error budget among the SLOs for which `design` is over budget, or 0
+   * if there are none.
+   */
   async excessOf(design: HostDesign): Promise<number> {
     const useOf = (evaluation: Evaluation): number =>
       Math.max(
@@ -97,8 +101,8 @@ export class PlatformMeasurement {
   }
 
   /**
-   * Returns the yearly downtime that `after` saves against `before`, or undefined unless the saving is
-   * significant and its estimate exceeds `least` seconds.
+   * Returns how many seconds of downtime a year `after` saves compared with `before`. Returns undefined
+   * unless the saving is significant and its estimate exceeds `least` seconds.
    */
   async savingAbove(least: number, before: HostDesign, after: HostDesign): Promise<number | undefined> {
     const { confidence, services } = this.#options;
@@ -118,7 +122,8 @@ export class PlatformMeasurement {
   }
 
   /**
-   * Simulates `designs` in rounds that grow by half, until `isDone` or until the limit on work is reached.
+   * Simulates `designs` in rounds, raising the number of replications by about half each time, until `isDone`
+   * returns true or the limit on work is reached.
    */
   async #until(
     designs: readonly HostDesign[],
@@ -143,7 +148,10 @@ function downtimesOf(evaluation: Evaluation, names: readonly string[]): Float64A
   return evaluation.downtimes({ services, weights: services.map(() => 1) });
 }
 
-/** Estimates the downtime of `after` minus that of `before`, from the replications that both have. */
+/**
+ * Estimates the downtime of `after` minus the downtime of `before`, using only the replications that the two
+ * evaluations have in common.
+ */
 function downtimeChange(
   before: Evaluation,
   after: Evaluation,

@@ -15,21 +15,21 @@ import type { FailedCheck } from "./sizing.ts";
 import { failedQuorumCheck, firstFailedCapacityCheck, invalidDesignAsFailedCheck } from "./totals.ts";
 
 /**
- * No cluster grows by more steps than this. A step adds one host, or one in each location if the host group
- * has `per`.
+ * The maximum number of growth steps for a cluster. A step adds one host, or one in each location if the host
+ * group has `per`.
  */
 const STEPS_MAX = 1024;
 
 /**
- * The limits of the second search stage, which adds steps beyond the minimum from the capacity totals until
- * the simulated checks pass.
+ * The limits of the second search stage. It starts from the smallest design that has enough total capacity,
+ * and adds hosts until the simulated checks pass.
  */
 const EXTRA_STEPS = {
   /** Usually few extra steps suffice, so this many are tried one by one before the search doubles. */
   singly: 4,
   /**
-   * The search may add as many steps as the totals needed, plus this margin, which gives a very small cluster
-   * room to grow.
+   * The second stage may add as many steps as the first stage needed, plus this margin, which gives a very
+   * small cluster room to grow.
    */
   margin: 8,
   /** With a large VM, the search may add a step for each VM, up to this many. */
@@ -97,8 +97,8 @@ async function firstValidDesign(
 }
 
 /**
- * Adds `steps` to `cluster`, and a few more if one location would otherwise hold half of a quorum's votes.
- * Returns `counts` unchanged if none of these designs is valid.
+ * Grows `cluster` by `steps` steps, and by a few more if one location would otherwise hold half of a quorum's
+ * votes. Returns `counts` unchanged if every design tried is invalid or fails the quorum check.
  */
 export function addHostsKeepingQuorumBalance(
   family: DesignFamily,
@@ -158,8 +158,8 @@ class ClusterSearch {
   }
 
   /**
-   * Returns the most steps that the second stage may add. If a check still fails with twice the hosts, the
-   * number of hosts is not the cause, unless large VMs need a host each.
+   * Returns the maximum number of steps that the second stage may add. The limit roughly doubles the cluster,
+   * because more hosts are unlikely to help beyond that. It is higher if large VMs may need a host each.
    */
   #extraStepsMax({ model }: HostDesign, stepsByTotals: number, hasLargeVm: boolean): number {
     const usual = stepsByTotals + EXTRA_STEPS.margin;
@@ -184,7 +184,10 @@ class ClusterSearch {
     return { failed: (await this.#failedCheck(countsAt(stepsMax))) as FailedCheck };
   }
 
-  /** Finds the check that fails one step below `passing`. `smallest` has one host in each group. */
+  /**
+   * Returns the passing host counts together with the check that fails with one step fewer than `passing`.
+   * `smallest` has one host in each group.
+   */
   async #withLimit(smallest: HostCounts, passing: HostCounts): Promise<ClusterMinimum> {
     const steps = sumBy(Object.keys(this.#cluster.today), (path) => passing[path] - 1);
     const failed =

@@ -12,8 +12,8 @@ import { capacityMinimum, type LimitedDesign } from "./minimum.ts";
 import type { FailedCheck } from "./sizing.ts";
 
 /**
- * The smallest design of a platform with the measurement that is being tuned for it, or the check that no
- * design passes.
+ * The smallest design of a platform and its measurement, whose pilot may still be running. If no design is
+ * feasible, it is the failed check instead.
  */
 type Preparation =
   | { readonly minimum: LimitedDesign; readonly measurement: Promise<PlatformMeasurement> }

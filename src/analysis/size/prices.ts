@@ -118,7 +118,10 @@ export function hostPrice(prices: PriceSheet, line: Omit<HostLine, "cost_per_yea
   );
 }
 
-/** `isPooled` is true if the disks of the hosts form a distributed datastore. */
+/**
+ * A line of the bill of materials, with the platform that its hosts are licensed for. `isPooled` is true if
+ * their disks form a distributed datastore.
+ */
 type LicensedHosts = HostLine & { readonly platform: string; readonly isPooled: boolean };
 
 /**

@@ -1,4 +1,4 @@
-/** The checks of a cluster that are simulated at peak load, without random failures. */
+/** Checks a cluster by simulating it at peak load, without random failures. */
 
 import { atPeak } from "../../engine/failure-tests/peak-load-test.ts";
 import { SMALL_SAMPLE, sampledPlacements } from "../../engine/failure-tests/sampled-placements.ts";

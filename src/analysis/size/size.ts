@@ -21,8 +21,8 @@ import { addHostsForAvailability } from "./upward.ts";
 type SizingBody = Omit<Sizing, keyof SearchMetadata | "command">;
 
 /**
- * Sizes each platform. After an interruption, the result has only the finished platforms, and no files are
- * written if none was finished.
+ * Finds the smallest working design for each platform. After an interruption, the result has only the
+ * finished platforms, and no files are written if none was finished.
  */
 export function sizePlatforms(question: SizeQuestion, request: SearchRequest): Promise<Sizing> {
   const { scenario, today, families, services, growth, prices } = question;
@@ -71,8 +71,8 @@ async function fill(
   runner: EvaluationRunner,
   options: MeasurementOptions,
 ): Promise<void> {
-  // The progress display shows the minimum number of hosts at once, because simulating the downtime takes far
-  // longer.
+  // The progress display shows the minimum number of hosts as soon as it is known, because simulating the
+  // downtime takes far longer.
   let pending: string[] = [];
   runner.provisional = () => [
     ...[body.today ?? [], body.designs]

@@ -96,7 +96,10 @@ const ACCOUNT_ROW = z.object({
 const COMPARED = z.object({
   downtime_s_per_year: AMOUNT_SCHEMA,
   change_s_per_year: AMOUNT_SCHEMA.nullable(),
-  /** The cause that contributes most to a significant change. */
+  /**
+   * The root cause that contributes most to the change in downtime. It is null if the change is not
+   * significant or no cause stands out.
+   */
   main_cause: z
     .object({ cause: z.string(), cluster: z.string().nullable(), change_s_per_year: z.number() })
     .nullable(),
@@ -156,8 +159,8 @@ const DESIGN = z.object({
   /** Present if assumed values could reverse a verdict. */
   verdict_reversible: z.literal(true).optional(),
   /**
-   * The designs listed before this one whose downtime differs clearly from its own. `holds` is true if the
-   * better one stays better over the plausible range of the assumed inputs.
+   * The earlier designs in the list whose downtime differs significantly from this design's. `holds` is true
+   * if the ranking of the two is the same over the plausible range of the assumed inputs.
    */
   order: z.array(z.object({ than: z.string(), holds: z.boolean() })).optional(),
   /**
@@ -168,7 +171,7 @@ const DESIGN = z.object({
   cost_per_year: z.object({ total: z.number(), hosts: z.number(), licenses: z.number() }).nullable(),
   replications: z.int(),
   notes: z.array(z.object({ kind: z.enum(TRANSLATION_KINDS), text: z.string() })),
-  /** The design in the syntax of a variant. */
+  /** The changes that turn the scenario into this design, in the syntax of a variant. */
   patch: z.record(z.string(), z.unknown()),
 });
 

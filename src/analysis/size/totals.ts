@@ -28,7 +28,7 @@ import {
   type ResourceBalance,
 } from "./usage.ts";
 
-/** The factor by which demand may exceed capacity through rounding. */
+/** The factor by which demand may exceed capacity, to allow for floating-point rounding. */
 const ROUNDING = 1 + 1e-9;
 
 /**
@@ -59,7 +59,7 @@ export function firstFailedCapacityCheck(
   );
 }
 
-/** The check that is reported as failed when a design has a scenario error at each key. */
+/** Maps the last key in the path of a scenario error to the check that is reported as failed. */
 const CHECK_OF_KEY: ReadonlyMap<unknown, FailedCheck["check"]> = new Map([
   ["storage", "replicas"],
   ["apart", "anti-affinity"],
@@ -68,7 +68,8 @@ const CHECK_OF_KEY: ReadonlyMap<unknown, FailedCheck["check"]> = new Map([
 ] as const);
 
 /**
- * Reports an invalid design as a failed check. A lack of CPU or memory comes first, as the likeliest cause.
+ * Reports an invalid design as a failed check. Among several problems, it prefers a lack of CPU or memory as
+ * the likeliest cause.
  */
 export function invalidDesignAsFailedCheck({ problems }: ScenarioError): FailedCheck {
   const checkOf = ({ path }: Problem): FailedCheck["check"] =>
@@ -121,8 +122,8 @@ export function failedHeadroomCheck(
 }
 
 /**
- * Checks that anti-affinity has a separate host for each VM. A mandatory rule needs one more host, to which a
- * VM can move during a drain.
+ * Checks that there is a separate host for each VM under an anti-affinity rule. If the rule is mandatory and
+ * the VMs can migrate, one more host is needed to receive a VM during a drain.
  */
 function failedRules(model: Model, cluster: Cluster, separated: readonly string[]): FailedCheck | undefined {
   const hosts = vmHostsOf(model, cluster).length;
@@ -256,9 +257,9 @@ export function failedReplicaHostCheck(
 }
 
 /**
- * Checks that each quorum survives the failures that the cluster must survive. It covers quorums in which
- * every host votes, and quorums of VMs, which it assumes to be spread evenly. Unlike with the totals, adding
- * a host can make this check fail, because one location may then hold half of the votes.
+ * Checks that each quorum survives the cluster's required failures. It covers quorums in which every host
+ * votes, and quorums of VMs, which it assumes to be spread evenly. Unlike the capacity checks, it can start
+ * to fail when a host is added, because one location may then hold half of the votes.
  */
 export function failedQuorumCheck(model: Model, sized: SizedCluster): FailedCheck | undefined {
   const cluster = clusterIn(model, sized);

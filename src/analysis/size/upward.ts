@@ -1,4 +1,7 @@
-/** Adds hosts to the capacity minimum while an SLO needs them, or while they save much downtime. */
+/**
+ * Adds hosts to the smallest design that passes the capacity checks, either to meet an SLO or because they
+ * save enough downtime.
+ */
 
 import { hasObjective } from "../../model/services.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
@@ -16,8 +19,8 @@ import { addHostsKeepingQuorumBalance, type LimitedDesign } from "./minimum.ts";
 const WORTH = { share: 0.1, seconds: 60 };
 
 /**
- * The search for a design that meets the SLOs gives up if, after this many `steps`, doubling the extra hosts
- * reduces the use of the error budget by less than this `share`.
+ * The search for a design that meets the SLOs gives up when extra hosts stop helping. From `steps` growth
+ * steps on, each doubling of the extra hosts must cut the use of the error budget by at least `share`.
  */
 const FUTILE = { steps: 4, share: 0.1 };
 
@@ -52,7 +55,10 @@ function larger(family: DesignFamily, design: HostDesign, steps: readonly number
   return other instanceof ScenarioError ? design : other;
 }
 
-/** Grows all clusters together until the SLOs are met, and then shrinks each as far as they stay met. */
+/**
+ * Grows all clusters together until the SLOs are met, and then shrinks each cluster as far as it can without
+ * missing an SLO.
+ */
 async function toMeetSlos(
   family: DesignFamily,
   minimum: LimitedDesign,

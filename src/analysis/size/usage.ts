@@ -22,14 +22,16 @@ import { type Machine, machinesOf, runsVms } from "./machines.ts";
 
 export type Resource = keyof Machine["free"];
 
-/** What VMs `need` of a resource, and what is `left` after a loss. The need for threads is in vCPUs. */
+/**
+ * The demand for one resource (`need`) and the capacity that remains after a failure (`left`). For threads,
+ * the demand is in vCPUs.
+ */
 export interface ResourceBalance {
   readonly resource: Resource;
-  /** The lost hosts or location, which is absent in normal operation. */
+  /** A name for what has failed, such as "2 hosts" or a location. It is absent for normal operation. */
   readonly lost?: string;
   /**
-   * Set if the balance covers only VMs that an affinity rule confines. It is the number of hosts that they
-   * may use.
+   * If the balance covers only VMs that an affinity rule confines to some hosts, the number of those hosts.
    */
   readonly tiedTo?: number;
   readonly need: number;
@@ -46,8 +48,8 @@ export const UNSIMULATED_VM_KINDS = {
 } as const satisfies Record<string, readonly ExportedKind[]>;
 
 /**
- * Returns the exported totals of `kinds` that need capacity. Placeholders and replicas need it only after a
- * disaster, so they count for a design but not for the baseline.
+ * Returns the totals of the exported VMs of the given `kinds` that need capacity. Placeholders and replicas
+ * need it only after a disaster, so they count for a design but not for the baseline.
  */
 export function totalsNeedingCapacity(
   { resolved }: HostDesign,
@@ -88,8 +90,8 @@ export function balancesOf(design: HostDesign, sized: SizedCluster): ResourceBal
       .filter(runsVms)
       .map((machine) => [machine.host, machine.free]),
   );
-  // The first subset is the whole cluster. Each other one has the VMs that affinity confines to some of its
-  // hosts.
+  // The first subset is the whole cluster. Each further subset is a smaller set of hosts, with the VMs that
+  // affinity rules confine to them.
   const subsets = hostSetsWithConfinedInstances(model, [...free.keys()], cluster.instances).filter(
     ({ hosts }, i) => i === 0 || hosts.length < free.size,
   );
@@ -149,8 +151,8 @@ function needCounter(
   const growth = sized.terms?.growth ?? 0;
   const others = totalsNeedingCapacity(design, sized, UNSIMULATED_VM_KINDS.compute);
   const own = groupsOfVms(model, clusterIn(model, sized).instances);
-  // VMs that are not simulated are assumed to be as busy as those of the cluster, or else as those of the
-  // site.
+  // VMs that are not simulated are assumed to be as busy as the cluster's simulated VMs. A standby or empty
+  // cluster uses all VMs of the site instead.
   const peers =
     own.length > 0 && !sized.standby
       ? own
@@ -223,7 +225,10 @@ export function dataBytesByStorage(design: HostDesign, sized: SizedCluster): Rec
   return data;
 }
 
-/** Returns where the data of VMs that are not simulated goes, given the `data` of those that are. */
+/**
+ * Returns the kind of storage that is assumed to hold the data of unsimulated VMs. `data` has the bytes of
+ * the simulated VMs on each kind.
+ */
 function usualPlaceOf(storage: StorageSpec, data: Record<StorageKind, number>): StorageKind {
   if (storage.store || data.distributed > 0) return "distributed";
   return storage.name === "local" || data.local > 0 ? "local" : "array";

@@ -1,4 +1,7 @@
-/** The limit on vCPUs per thread, which is the same on every platform. */
+/**
+ * Determines the limit on vCPUs per hardware thread, which is the same on every platform, and the CPU
+ * overcommit that allows it.
+ */
 import { PRODUCTION } from "../../catalog/production.ts";
 import type { Resolved } from "../../scenario/load/load.ts";
 import { parsePath, pathText, type RawMap } from "../../scenario/paths.ts";

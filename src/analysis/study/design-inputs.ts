@@ -10,7 +10,7 @@ export interface VaryingInput {
   readonly values: readonly (string | undefined)[];
 }
 
-/** The keys that only label a scenario. */
+/** Matches the paths of keys that only name or describe a scenario, and so do not count as inputs. */
 const LABELS = /^(name|title|description)$|\.description$/;
 
 /** Collects the effective values of one design after another, and keeps only their differences. */
@@ -35,9 +35,9 @@ export class InputDifferences {
   }
 
   /**
-   * Returns the inputs that differ between designs and that some scenario sets explicitly. A default is
-   * included only if no other input distinguishes two designs, so the defaults that follow from a platform
-   * are left out.
+   * Returns the inputs that differ between designs and that some scenario sets explicitly. An input with only
+   * default values is added if it is needed to tell two designs apart. This leaves out the defaults that
+   * merely follow from the platform.
    */
   varying(): VaryingInput[] {
     const changed = new Set(this.#changes.flatMap((changes) => [...changes.keys()]));

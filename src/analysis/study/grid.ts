@@ -8,9 +8,9 @@ import { numberDistinctKeys, type VaryingInput, valueKey } from "./design-inputs
 export interface GridParameter {
   /** The inputs that change together. */
   readonly paths: readonly string[];
-  /** The values of the first path, in scenario syntax. */
+  /** The distinct values of the first of `paths`, in scenario syntax. */
   readonly values: readonly string[];
-  /** The index of each design's value. */
+  /** For each design, the index of its value in `values`. */
   readonly levels: readonly number[];
 }
 
@@ -35,7 +35,7 @@ export function gridOf(inputs: readonly VaryingInput[]): GridParameter[] | undef
     : undefined;
 }
 
-/** Returns whether `input` is an option of a rebalancer that has the same value wherever it applies. */
+/** Returns whether `input` is a rebalancer setting whose value is the same in every design that has it. */
 function isRebalancerOption({ path, values }: VaryingInput): boolean {
   const [section, , key, inner] = parsePath(path);
   const isFixed = new Set(values.filter((value) => value !== undefined)).size === 1;

@@ -1,4 +1,4 @@
-/** Writes the tables that every study has, which join by the column `variant`. */
+/** Writes the tables that every study has. They can be joined on the column `variant`. */
 import { join } from "node:path";
 import type { ServiceCause } from "../../metrics/estimates/causes.ts";
 import type { MetricRow } from "../../metrics/estimates/metric-rows.ts";

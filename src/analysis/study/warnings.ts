@@ -6,7 +6,9 @@ import { unequalCapacityWarnings } from "../../warnings/unequal-capacity.ts";
 import type { Warning } from "../../warnings/warning.ts";
 import { omittedInputsWarning } from "./designs-table.ts";
 
-/** The most scenarios that a message names. `parts` has all of them. */
+/**
+ * The maximum number of scenarios that a warning's message names. The warning's `parts` lists all of them.
+ */
 const NAMES_MAX = 6;
 
 /**

@@ -12,7 +12,7 @@ import { hasObjective, objectivesIn, type ServiceObjectives } from "../../model/
 /** The services, SLOs and cost of one design point. */
 export interface SweepCandidate {
   readonly services: readonly (ServiceObjectives & { readonly name: string })[];
-  /** The observed time of one replication, in seconds. */
+  /** The length of one replication without its warm-up, in seconds. */
   readonly observed: number;
   /** Whether all failures are scripted. */
   readonly isScripted?: boolean;

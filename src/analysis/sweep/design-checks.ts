@@ -34,7 +34,7 @@ export class DesignChecks {
   readonly #options: Pick<SweepSetup, "method" | "select" | "precision">;
   readonly #pilots: SweepPilots;
   readonly #layouts = new Map<string, LayoutFindings>();
-  /** Each scenario without any override, by its name. */
+  /** A cache of each swept scenario with its overrides removed, keyed by the scenario's name. */
   readonly #unchanged = new Map<string, Resolved | undefined>();
 
   constructor(
@@ -80,9 +80,9 @@ export class DesignChecks {
   }
 
   /**
-   * Returns warnings about overrides that look like mistakes. A parameter that has both null and other values
-   * adds and removes an entry on purpose, so it gets a warning only if its path looks mistyped or it removes
-   * a default.
+   * Returns warnings about overrides that look like mistakes. A parameter whose values include both null and
+   * something else deliberately toggles an entry. It gets a warning only if its path looks mistyped or it
+   * removes a default.
    */
   #overrideWarnings(resolved: Resolved): Warning[] {
     const unchanged = (): Resolved | undefined => {

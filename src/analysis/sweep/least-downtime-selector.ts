@@ -140,9 +140,9 @@ export class LeastDowntimeSelector implements Selector {
   }
 
   /**
-   * Tests the SLOs of the design points in ranking order, and returns the replications that the tests still
-   * need. At the first point that does not miss its SLOs, the points ranked above it are removed and the
-   * ranking restarts.
+   * Tests the SLOs of the design points in ranking order, up to the first point that does not miss them.
+   * Points that miss are removed, which restarts the ranking. Returns the replications that the tests still
+   * need.
    */
   #checkLeaders(): readonly ObservationRequest[] {
     const { selected, designs } = (this.#ranking as BestSelection).result();

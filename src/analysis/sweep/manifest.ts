@@ -39,9 +39,9 @@ const SELECTION = z.object({
   goal: z.enum(GOALS),
   services: z.array(z.string()).min(1).readonly(),
   /**
-   * For each service, the indifference zone: the largest difference in downtime that is treated as
-   * irrelevant, in seconds per year. It is null if no pilot run determined it, or if the service's SLOs
-   * limit only shares of windows or years.
+   * The indifference zone of each service: the largest difference in downtime that counts as a tie, in
+   * seconds per year. It is null if no pilot determined it, or if the service's SLOs limit only the share of
+   * windows or years that miss a target.
    */
   indifference_s_per_year: z.array(z.number().nullable()).readonly(),
   confidence: z.number(),
@@ -49,9 +49,8 @@ const SELECTION = z.object({
   decided: z.boolean(),
   /**
    * The selection status of every design point in order, such as `meets` or `eliminated`, including points
-   * that were not simulated.
+   * that were not simulated. The stored field `standing` holds a `SelectionStatus`.
    */
-  /** The field `standing` holds a `SelectionStatus`. */
   points: z.array(z.object({ point: z.int(), standing: z.enum(SELECTION_STATUSES), replications: z.int() })),
 });
 
@@ -108,7 +107,10 @@ export const SWEEP_MANIFEST = PROVENANCE.extend({
    */
   cost: z.object({ currency: z.string(), period_s: z.number() }).optional(),
   replications: z.object({ per_point: z.int(), finished: z.int() }),
-  /** The scenario, the overrides and the replications of each design, by its number. Stored since 0.7.0. */
+  /**
+   * The scenario name, the overrides and the replication count of each design, indexed by design number.
+   * Stored since 0.7.0.
+   */
   designs: z
     .array(
       z.object({ scenario: z.string(), changes: z.record(z.string(), z.unknown()), replications: z.int() }),
@@ -198,7 +200,10 @@ export function sweepManifest(outcome: SweepOutcome): SweepManifest {
   };
 }
 
-/** Groups the designs in which a reported service lacks the same causes. */
+/**
+ * Builds `omitted_causes`, with one entry for each reported service and set of omitted outage causes, listing
+ * the designs concerned.
+ */
 function omissionsJson(
   designs: readonly CheckedDesign[],
   services: readonly string[],

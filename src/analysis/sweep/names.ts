@@ -18,7 +18,7 @@ export function shortNames(paths: readonly string[]): string[] {
   });
 }
 
-/** Names each parameter after all the paths that it sets. */
+/** Returns a display name for each parameter: the short names of the paths that it sets, joined by " + ". */
 export function namesOfParameters(
   parameters: readonly { readonly name: string; readonly paths: readonly string[] }[],
 ): string[] {

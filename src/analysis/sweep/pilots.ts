@@ -1,6 +1,6 @@
 /**
- * Plans importance sampling for a sweep. A few designs get a full pilot. One design of each remaining model
- * structure gets a brief pilot, which probes it for lasting effects.
+ * Plans importance sampling for a sweep. A few designs get a full pilot. For each remaining model structure,
+ * one design gets a brief pilot that looks for lasting effects, which are harms that outlast a repair.
  */
 
 import type { ReplicationRunner } from "../../../workers/task.ts";
@@ -58,7 +58,7 @@ function evenlySpaced(points: readonly number[], most: number): number[] {
   );
 }
 
-/** Runs the pilots for the designs `points`, unless `job` has saved their result. */
+/** Runs the pilots for a selection of the designs in `points`, unless `job` has already saved the results. */
 export async function runPilots(
   job: Job,
   sweep: Sweep,
@@ -109,7 +109,10 @@ async function tune(
   return choices;
 }
 
-/** What the pilots of a sweep have found, and what follows for each design. */
+/**
+ * The results of a sweep's pilots, from which the sampling plan and the minimum number of replications of
+ * each design are derived.
+ */
 export class SweepPilots {
   readonly #structures: readonly string[];
   readonly #choices: ReadonlyMap<number, PilotChoice>;
@@ -136,8 +139,8 @@ export class SweepPilots {
 
   /**
    * Returns the importance sampling plan of a design, or undefined for plain Monte Carlo. Designs with
-   * negligible downtime share one set of forcing frequencies, and the other designs share another. The
-   * lasting effects come only from designs with the same structure.
+   * negligible downtime share one set of rates for forcing failures, and the other designs share another. A
+   * design inherits lasting effects only from designs with the same structure.
    */
   planOf(point: number, model: Model): BranchPlan | undefined {
     const forced = [...this.#choices.values()].filter(({ plan }) => plan !== undefined);
@@ -151,7 +154,10 @@ export class SweepPilots {
     return { ...plan, ...lastingFindingsOf([], effects) };
   }
 
-  /** Returns whether a design may have a lasting effect that no probe of its structure has looked for. */
+  /**
+   * Returns whether a design could have lasting effects although no pilot has probed a design of the same
+   * structure for them.
+   */
   isUnprobed(point: number, model: Model): boolean {
     return (
       this.hasBranches &&
@@ -160,7 +166,10 @@ export class SweepPilots {
     );
   }
 
-  /** Returns the replications that a design needs to sample the rare placements that matter. */
+  /**
+   * Returns the minimum number of replications that a design needs to sample the rare, unlucky placements
+   * that the pilots of its structure found.
+   */
   leastReplications(point: number): number {
     return Math.max(
       0,

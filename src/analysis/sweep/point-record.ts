@@ -59,7 +59,10 @@ export interface PointResult {
    * widened.
    */
   readonly unseen?: readonly UnseenFinding[];
-  /** The warnings that the replications give, apart from those about unseen failures. */
+  /**
+   * The warnings derived from the simulated replications, by category. Warnings about `unseen` failures are
+   * not included.
+   */
   readonly sampleWarnings?: Readonly<Record<"statistics" | "causes" | "maintenance", readonly Warning[]>>;
   /** For each reported service, the shares of its downtime that rest on assumed values. */
   readonly assumedShares?: readonly AssumedShares[];
@@ -72,7 +75,9 @@ export interface PointResult {
   readonly findings?: DesignFindings;
 }
 
-/** The warnings, omissions and capacity that `run` would report for a design. */
+/**
+ * The warnings, omitted causes of outages and capacity figures that `quorate run` would report for a design.
+ */
 export interface DesignFindings {
   readonly warnings: readonly Warning[];
   readonly omitted: readonly OmittedCauses[];
@@ -109,7 +114,7 @@ export const REPLICATION_GROUPS = 30;
  */
 const OUTAGES_MAX = 20_000;
 
-/** Returns the rows that a `PointRecord` reads, which the checkpoints of its design must therefore hold. */
+/** Returns which tables and rows a `PointRecord` reads. The checkpoints of its design must store them. */
 export function recordedRows(model: Model): Pick<Design, "tables" | "thinned"> {
   const tables = [...serviceTablesOf(model), UNFORCED, ACTIVITY];
   if (model.assumptions === undefined && model.assumedRecoveries === undefined) return { tables };
@@ -175,7 +180,10 @@ export class PointRecord implements PointObservations {
     return sloValues(this.#records.of(this.#watched[service].index), slo);
   }
 
-  /** Returns whether the interval at the level `confidence` includes the limit of some SLO. */
+  /**
+   * Returns whether some SLO is still undecided, because its limit lies within the confidence interval at the
+   * level `confidence`.
+   */
   hasOpenVerdict(confidence: number): boolean {
     const shares = this.#unavailabilities(confidence);
     return this.#watched.some((service, i) => {

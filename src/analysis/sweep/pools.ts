@@ -10,7 +10,10 @@ import type { CompiledDesign, Sweep } from "./outcome.ts";
  */
 export const POINTS_PER_POOL = 32;
 
-/** Design points share a prescan of outages if their durations differ by less than this factor. */
+/**
+ * Design points of the same structure share one scan for possible outages (a prescan) if their models'
+ * durations differ by less than this factor.
+ */
 const PRESCAN_DURATION_RATIO = 1.5;
 
 export interface PooledDesign extends CompiledDesign {
@@ -37,7 +40,10 @@ export class SweepPools {
     this.#options = { workers, signal };
   }
 
-  /** Calls `work` with the designs `points`, whose runners are valid until it ends. */
+  /**
+   * Calls `work` with the compiled design and the runner of each of `points`. The runners are valid only
+   * until `work` finishes.
+   */
   async use<T>(
     points: readonly number[],
     work: (designs: readonly PooledDesign[]) => Promise<T>,

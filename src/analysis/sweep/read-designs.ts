@@ -14,13 +14,16 @@ import { withScenarioSpelling } from "./heading-paths.ts";
 import { canonicalValueKey, type Parameter } from "./parameter.ts";
 import { parsePathText, parseValue } from "./parse-parameters.ts";
 
-/** Matches a number or a range with a comma, which can also be a separator of thousands, as in 1,500. */
+/**
+ * Matches a number or range that contains a comma. Such a cell is rejected, because the comma in 1,500 could
+ * be a decimal mark or a thousands separator.
+ */
 const DECIMAL_COMMA = /^[+-]?(\d[\w.%]*\.\.)?\d[\d.]*,\d/;
 
 export interface DesignTable {
   readonly parameters: readonly Parameter[];
   readonly points: readonly DesignPoint[];
-  /** A warning about rows without values, which could have been meant as the baseline. */
+  /** A warning that rows without values were skipped, in case the user meant such a row as the baseline. */
   readonly note?: string;
 }
 

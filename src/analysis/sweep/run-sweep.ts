@@ -219,8 +219,8 @@ function simulateAll(
     ...options,
     runnerOf,
     onProgress: progressReporter(() => total, options),
-    // The stages that `rule` asks for run before any extension to the earlier count, so that a resumed sweep
-    // takes the same steps as a new one.
+    // Run the stages that `rule` asks for first, and only then top the design up to its `earlier` count, so
+    // that a resumed sweep takes the same steps as a new one.
     stages: (point, record, result) => {
       const wanted = rule?.(point, record, result) ?? 0;
       return wanted > record.replications ? wanted : (earlier[point] ?? 0);

@@ -15,7 +15,10 @@ export interface SweptScenario {
   readonly file?: string;
 }
 
-/** The name of the parameter, and of its column. No scenario key has this name. */
+/**
+ * The name of the sweep parameter that chooses the scenario, and of its table column. No scenario key has
+ * this name.
+ */
 export const SCENARIO_PARAMETER = "scenario";
 
 /** The name under which `--variant` selects the scenario without any variant. */
@@ -31,7 +34,7 @@ export function isScenarioParameter({ paths }: Pick<Parameter, "paths">): boolea
   return paths.length === 0;
 }
 
-/** Returns the index of the scenario, among those with `names`, from which a design point derives. */
+/** Returns the index in `names` of the scenario from which a design point derives. */
 export function scenarioIndexOf(names: readonly string[], [first]: DesignPoint): number {
   return names.length === 1 || first === undefined ? 0 : names.indexOf(first.text);
 }

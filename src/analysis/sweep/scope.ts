@@ -23,7 +23,7 @@ interface Condition {
   readonly text: string;
 }
 
-/** The most values that a condition lists. */
+/** The maximum number of parameter values that one condition spells out. */
 const VALUES_MAX = 3;
 /**
  * The maximum number of alternatives in a phrase, and the maximum total number of conditions in those
@@ -145,7 +145,8 @@ class DesignSpace {
   }
 
   /**
-   * Returns a short condition that admits the `wanted` values, or undefined if it would have to admit all.
+   * Returns a short condition that matches at least the `wanted` values of a parameter. Returns undefined if
+   * no short condition excludes any other value.
    */
   #condition(parameter: number, wanted: ReadonlySet<string | undefined>): Condition | undefined {
     const { values: levels, isNumeric } = this.#levels[parameter];

@@ -66,7 +66,10 @@ export interface SweepChoice {
 export interface PointObservations {
   readonly replications: number;
   unavailabilities(service: number): Float64Array;
-  /** Returns, for each replication, the quantity that `slo` limits. The last replications may be missing. */
+  /**
+   * Returns the value of the quantity that `slo` limits in each replication. The last replications are
+   * missing if the limit on stored outages was reached.
+   */
   sloValues(service: number, slo: Slo): Float64Array;
 }
 

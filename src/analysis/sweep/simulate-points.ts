@@ -108,8 +108,8 @@ export function simulateShard(
 }
 
 /**
- * Simulates the replications that `work` specifies for each design point. If `options.hasPrescans` is set, it
- * first prescans the points that run without importance sampling.
+ * Simulates the replications that `work` specifies for each design point. If `options.hasPrescans` is set,
+ * each point without importance sampling is first scanned for the outages that its failures can cause.
  */
 async function withEachPoint(
   points: readonly number[],

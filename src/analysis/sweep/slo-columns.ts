@@ -1,6 +1,6 @@
 /**
- * Defines the columns of the sweep table that describe each SLO of a service. They exist only if some SLO is
- * more than a target for long-run availability.
+ * Defines the columns of the sweep table that describe each SLO of a service. They are omitted if every SLO
+ * is a plain target for long-run availability.
  */
 import type { Threshold } from "../../metrics/definitions/service/thresholds.ts";
 import { roundShare } from "../../runner/manifest.ts";
@@ -18,7 +18,10 @@ const ESTIMATES = {
   year_breach: "Probability that at least one window of a year exceeds the SLO's error budget.",
 };
 
-/** Returns the name of the column with the text of the SLO at `index`. Its other columns add a suffix. */
+/**
+ * Returns the name of the column that holds the text of the SLO at `index`. The SLO's other columns add a
+ * suffix to this name.
+ */
 export function sloColumnName(index: number): string {
   return `slo_${index + 1}`;
 }

@@ -25,8 +25,8 @@ interface Constraint {
 
 export interface SloSearchOptions extends SelectorOptions {
   /**
-   * True if other design points had downtime. That shows that downtime can occur, so many replications
-   * without any count as evidence that an SLO is met.
+   * True if downtime was seen at some design point, which shows that it can occur. A long series of
+   * replications without downtime then counts as evidence that an SLO is met.
    */
   readonly hasSeenDowntime?: boolean;
 }
@@ -39,7 +39,10 @@ export interface SloSearchOptions extends SelectorOptions {
  * most once per SLO, and each test gets an equal share of the error probability.
  */
 export class SloSearch {
-  /** The status of each design point in the order: `meets`, `misses`, `undecided` or `dropped`. */
+  /**
+   * The status of each design point being searched, keyed by its number: `meets`, `misses`, `undecided` or
+   * `dropped`.
+   */
   readonly statuses: Map<number, SelectionStatus>;
   readonly #input: SelectorInput;
   readonly #options: SloSearchOptions;
@@ -47,7 +50,7 @@ export class SloSearch {
   readonly #constraints: readonly Constraint[];
   /** The position in `#order` of the first design point that has not been eliminated. */
   #candidate = 0;
-  /** The number of constraints that this design point has been shown to meet. */
+  /** The number of constraints that the design point at `#candidate` has been shown to meet. */
   #met = 0;
   /** The index of the constraint under test. */
   #current = 0;
@@ -109,7 +112,7 @@ export class SloSearch {
 
   /**
    * Returns the smallest indifference zone among the SLOs of a service, in seconds per year. It is NaN if
-   * they all limit a share of windows or years.
+   * none of them limits the share of time that the service is down or degraded.
    */
   indifferenceOf(service: number): number {
     const zones = this.#constraints
@@ -118,7 +121,10 @@ export class SloSearch {
     return zones.length === 0 ? Number.NaN : Math.min(...zones);
   }
 
-  /** Eliminates design points up to the first one that passed `test`, and goes on to the next constraint. */
+  /**
+   * Eliminates the design points that come before the first one to pass `test`, and moves on to the next
+   * constraint.
+   */
   #finish(test: CheapestSelection): void {
     const { selected, designs } = test.result();
     const found = selected ?? designs.length;
@@ -153,10 +159,10 @@ export class SloSearch {
   }
 
   /**
-   * Returns whether `count` replications that used none of an SLO's budget are enough to show that the SLO is
-   * met. They are enough if the rule of three bounds the value within the limit. Many designs are never
-   * degraded, never down in certain hours or unharmed by a script, so in those cases `patience` replications
-   * are also enough, except for an RTO or RPO.
+   * Returns whether `count` replications that used none of an SLO's budget show that the SLO is met. They do
+   * if the upper bound from the rule of three is within the limit. Except for an RTO or RPO,
+   * `observationsToWaiveNonZeroMin` replications also suffice where zeros are plausible: if the SLO is not a
+   * long-run availability target, all failures are scripted, or `hasSeenDowntime` is set.
    */
   #isMetByZeros(point: number, { slos }: Constraint, count: number, error: number): boolean {
     const slo = slos.get(point) as Slo;
@@ -198,7 +204,10 @@ function limitOf({ limit }: Slo): number {
   return roundShare(limit);
 }
 
-/** Returns the budgets, in seconds per year, of those of a constraint's SLOs that limit a share of time. */
+/**
+ * Returns the constraint's error budget at each design point, in seconds per year. SLOs that limit neither
+ * downtime nor degraded time are left out.
+ */
 function budgetsOf({ slos }: Constraint): number[] {
   return [...slos.values()]
     .filter(({ measure }) => measure === "downtime" || measure === "degraded")

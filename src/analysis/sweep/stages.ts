@@ -10,8 +10,8 @@ import type { PointRecord, PointResult } from "./point-record.ts";
 const SECOND_STAGE_FACTOR = 4;
 
 /**
- * The fraction of the usual error probability at which a design's verdicts must be decided for it to skip the
- * second stage. Testing a verdict twice then increases the error probability by only this fraction.
+ * A design skips the second stage only if its verdicts are decided at this fraction of the usual error
+ * probability. Testing a verdict twice then raises the error probability by only this fraction.
  */
 const FIRST_LOOK_SHARE = 0.1;
 

@@ -42,8 +42,8 @@ export function scenarioFolders(scenarios: readonly { readonly name: string }[])
 }
 
 /**
- * Writes the copies of the scenarios. Each has its own subfolder, because they can include different files of
- * the same name. The run.json in a subfolder gives the copy its original name.
+ * Writes copies of the scenarios. If there are several, each gets its own subfolder, because they can include
+ * different files of the same name. The run.json in each subfolder records the scenario's original name.
  */
 export function writeScenarios(folder: string, scenarios: readonly RunScenario[], version: string): void {
   writeScenario(folder, scenarios[0]);

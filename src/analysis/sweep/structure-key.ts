@@ -5,9 +5,9 @@ import { structureOf } from "../../model/structure/structure.ts";
 import { Fingerprint } from "../../runner/fingerprint.ts";
 
 /**
- * Returns a key that is the same for models that differ only in their random failures and in the targets of
- * their SLOs. If a model has a script, the key includes its failure processes, because the overload check
- * reads those of scripted faults.
+ * Returns a key that is equal for models that differ only in their random failures and SLO targets. If a
+ * model has a script, the key includes its failure processes, because the overload check reads the processes
+ * that scripted faults refer to.
  */
 export function structureKey(model: Model): string {
   const structure = structureOf(model);

@@ -1,4 +1,7 @@
-/** Builds a sweep's rows of the tables that every study has. */
+/**
+ * Builds the rows that a sweep writes to the designs, metrics and causes tables, which it has in common with
+ * batches and comparisons.
+ */
 import type { ServiceCause } from "../../metrics/estimates/causes.ts";
 import { type MetricRow, metricRows } from "../../metrics/estimates/metric-rows.ts";
 import { DESIGNS } from "../../tables/tables.ts";
@@ -34,7 +37,9 @@ export function causeRows(points: readonly SimulatedPoint[]): ServiceCause[] {
   );
 }
 
-/** Returns the key by which the tables of a study name a design. */
+/**
+ * Returns the name that identifies a design in the `variant` column of the result tables, such as `design-3`.
+ */
 export function designVariantName({ number }: { readonly number: number }): string {
   return `design-${number}`;
 }

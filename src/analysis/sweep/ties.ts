@@ -8,7 +8,10 @@ import type { PointResult, PointService } from "./point-record.ts";
 /** The designs whose downtime for one service cannot be told apart from the lowest. */
 export interface Tie {
   readonly service: string;
-  /** The numbers of the tied designs. The first has the lowest estimate, and is alone if nothing ties. */
+  /**
+   * The numbers of the tied designs. The first has the lowest estimate, and is the only entry if no other
+   * design ties with it.
+   */
   readonly designs: readonly number[];
   /**
    * The difference in downtime below which designs count as tied, even if the difference is statistically
@@ -47,16 +50,17 @@ function negligibleFor({ objective }: PointService): number {
 }
 
 /**
- * Returns whether the interval of the paired difference in downtime includes zero. That interval covers only
- * the failures that the replications have sampled. If the interval of `lowest` was widened for lasting
- * effects, the designs also count as equal unless it lies wholly below the estimate of `other`.
+ * Returns whether two designs may have equal downtime, judged by their own confidence intervals and then by
+ * the interval of their paired difference. The paired interval covers only sampled failures. So if the
+ * interval of `lowest` was widened for lasting effects, the designs also count as equal unless it lies wholly
+ * below the estimate of `other`.
  */
 function mayBeEqual(lowest: PointResult, other: PointResult, service: number, confidence: number): boolean {
   const [low, high] = [lowest, other].map(({ services }) => services[service]);
   const [own, rival] = [low, high].map(({ metrics }) => metrics.downtime_per_year);
   const isPaired = lowest.groupCounts.length > 1 && String(lowest.groupCounts) === String(other.groupCounts);
-  // Separate intervals decide first. They can be narrower than the paired one, which uses only the
-  // replications of the first stage.
+  // Compare the designs' own confidence intervals first. They can be narrower than the interval of the paired
+  // difference, which uses only the replications of the first stage.
   if (own.upper < rival.lower) return false;
   if (!isPaired) return true;
   if (isWidenedForLastingEffects(low.metrics.availability) && own.upper >= rival.estimate) return true;

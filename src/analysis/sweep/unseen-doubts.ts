@@ -1,6 +1,6 @@
 /**
- * Marks a sweep's selection as undecided if it could be reversed by failures that plain Monte Carlo
- * replications have not sampled.
+ * Marks a sweep's selection as undecided if unseen failures could reverse it. These are failures that the
+ * plain Monte Carlo replications have not sampled.
  */
 import { isWidenedForUnseen } from "../../metrics/definitions/service/unseen-failures.ts";
 import type { PointResult } from "./point-record.ts";

@@ -20,8 +20,8 @@ interface Occurrence {
 }
 
 /**
- * Merges the warnings of all designs, so that each appears once. Unless every design has a warning, its
- * message begins with the parameter values that cause it. `names` lists the sweep parameters.
+ * Merges the warnings of all designs, so that each appears once. If only some designs have a warning, its
+ * message begins with the parameter values that identify them. `names` lists the sweep parameters.
  */
 export function designWarnings(names: readonly string[], designs: readonly CheckedDesign[]): Warning[] {
   const unequal = unequalCapacityWarnings(designs.map(({ capacity }) => capacity));
@@ -46,8 +46,8 @@ function subjectOf(warning: Warning): string {
 }
 
 /**
- * Groups the warnings about one subject by their position within each design. If designs have several such
- * warnings, all first ones form a group, all second ones form another, and so on.
+ * Groups warnings about one subject so that no group has two from the same design. Each design's first
+ * warning goes into the first group, its second into the second group, and so on.
  */
 function byRank(similar: readonly Occurrence[]): Occurrence[][] {
   const ranked = grouped(similar, ({ design }) => design).flatMap(([, own]) => [...own.entries()]);
@@ -55,8 +55,8 @@ function byRank(similar: readonly Occurrence[]): Occurrence[][] {
 }
 
 /**
- * Merges the occurrences of one warning. The message comes from the design that needs the most replications,
- * or otherwise from the first design.
+ * Merges the occurrences of one warning. For a warning that asks for more replications, the message comes
+ * from the design that needs the most. Otherwise it comes from the first design.
  */
 function merged(
   names: readonly string[],
@@ -82,7 +82,7 @@ function merged(
   const designs = found.map(({ design }) => design.number);
   return {
     ...warning,
-    // These warnings also list their designs among their figures, because scripts written for release 0.6.0
+    // Root-cause warnings also list their designs in `figures`, because scripts written for release 0.6.0
     // read them there.
     ...(kindOf(warning) === "root cause" && { figures: { ...warning.figures, designs: designs.join(",") } }),
     message: sentences.join(" "),
@@ -90,9 +90,7 @@ function merged(
   };
 }
 
-/**
- * Returns a sentence that says which designs the names and figures in a merged warning's message apply to.
- */
+/** Returns a sentence that names the designs from which a merged warning's names and figures were taken. */
 function detailsSentence(
   names: readonly string[],
   found: readonly Occurrence[],

@@ -1,4 +1,7 @@
-/** Marks the findings that the user accepts, and finds the options that would accept the rest. */
+/**
+ * Marks the findings that the user accepts with `--tolerate` or `--ignore`, and suggests values of these
+ * options that would accept the rest.
+ */
 import type { Part } from "../../model/services.ts";
 import { partsOfTerms } from "../../model/structure/terms.ts";
 import { MINUTE } from "../../text/units.ts";
@@ -15,7 +18,10 @@ const SUGGESTED_NAMES_MAX = 3;
  */
 const SUGGESTED_PATTERNS_MAX = 6;
 
-/** Returns the names by which a pattern can match something that is called `name` or `namespace/name`. */
+/**
+ * Returns the spellings that an `--ignore` pattern is matched against. For `namespace/name`, they include the
+ * name alone and the namespace alone.
+ */
 function spellingsOf(name: string): string[] {
   const [, namespace, local] = /^([^/]+)\/(.+)$/.exec(name) ?? [];
   return namespace === undefined ? [name] : [name, local, namespace, `namespace/${namespace}`];
@@ -38,7 +44,7 @@ function isAcceptable({ kind, checks }: WhatIfFinding): boolean {
 
 /** The harms that the user accepts with `--tolerate` and `--ignore`. */
 export class Acceptance {
-  /** A sentence for each pattern that matches nothing. */
+  /** A warning for each `--ignore` pattern that matches nothing. */
   readonly warnings: readonly string[];
   readonly #site: LiveSite;
   readonly #tolerate: number | undefined;
@@ -70,7 +76,8 @@ export class Acceptance {
       if (instance === undefined || !isMatched(namesOf(instance))) continue;
       this.#dispensable.add(index);
       this.#ignored.add(instance.name);
-      // The whole workload is ignored only if a pattern matches more than the pod's own name.
+      // Ignore the whole workload only if a pattern matches the workload or its namespace, and not just this
+      // pod's name.
       if (isMatched(namesOf(instance).slice(1))) this.#ignored.add(workloadNameOf(instance));
     }
     const needed = new Map<string, Part>();
@@ -97,8 +104,8 @@ export class Acceptance {
   }
 
   /**
-   * Returns `outcome` with its accepted findings marked. A gap that could hide only accepted harm is turned
-   * into an accepted finding.
+   * Returns `outcome` with its accepted findings marked. A gap in the exports becomes an accepted finding if
+   * any harm that it could hide is accepted anyway.
    */
   apply(outcome: Outcome): Outcome {
     const finishes = outcome.drains.every(({ undecided }) => !undecided);
@@ -140,7 +147,10 @@ export class Acceptance {
   }
 }
 
-/** Returns the tolerance and the patterns that make all `outcomes` safe, if added to the `given` ones. */
+/**
+ * Returns the `tolerate` and `ignore` values to add to the `given` options so that all `outcomes` become
+ * safe, or undefined if none are found.
+ */
 export function sufficientAcceptance(
   site: LiveSite,
   outcomes: readonly Outcome[],

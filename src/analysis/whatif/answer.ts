@@ -18,11 +18,17 @@ export interface WhatIfFinding {
    */
   readonly kind: "blocked" | "stranded" | "interrupted" | "erased" | "exposed" | "noted";
   readonly subject: string;
-  /** A complete sentence. */
+  /** The finding described in a complete sentence, for display to the user. */
   readonly text: string;
-  /** The downtime of an interruption in the median seed, or null if it lasts until the end. */
+  /**
+   * The median downtime of an interruption over all random seeds, in seconds. It is null if the interruption
+   * lasts until the simulation ends.
+   */
   readonly down_s?: number | null;
-  /** The downtime of an interruption in the worst seed, which is what `tolerate` must cover. */
+  /**
+   * The longest downtime of an interruption with any random seed, in seconds. `tolerate` must cover it to
+   * accept the finding.
+   */
   readonly down_max_s?: number | null;
   /** The interrupted service that is the likely cause of this interruption. */
   readonly through?: string;
@@ -38,25 +44,31 @@ export interface WhatIfFinding {
   readonly lasts?: boolean;
   /** True if `tolerate`, `ignore` or `force` accepts the finding. */
   readonly accepted?: true;
-  /** True if the finding would follow once pods without a controller no longer block the drain. */
+  /**
+   * True if the finding appears only in a forced drain, because pods without a controller block the normal
+   * drain first.
+   */
   readonly after_force?: true;
-  /** The step of a roll, counted from 1. */
+  /** The step of a rolling reboot in which the finding occurs, counted from 1. */
   readonly step?: number;
-  /** True if only some seeds have the finding. */
+  /** True if the finding occurs with only some of the random seeds. */
   readonly sometimes?: boolean;
   /** The names of the checks that led to the finding. */
   readonly checks?: readonly string[];
 }
 
-/** One of a platform's reasons to refuse a migration, a restart or maintenance mode. */
+/**
+ * A condition that a platform checks before it allows a migration, a restart or maintenance mode, and the
+ * result of checking it.
+ */
 export interface WhatIfCheck {
   readonly platform: string;
   readonly name: string;
   /** What the check is about, such as "CD drives". */
   readonly topic: string;
-  /** What must be true, as a sentence. */
+  /** A sentence that states what must be true for the check to pass. */
   readonly requires: string;
-  /** The sheet, column or command that supplies its input. */
+  /** The sheet, column or command whose exported data the check needs. */
   readonly input: string;
   /**
    * The result of the check. The answer has a finding for a failed check, and an entry in `unknowns` for an
@@ -73,7 +85,9 @@ export const UNSAFE_KINDS: readonly WhatIfFinding["kind"][] = [
   "stranded",
 ];
 
-/** The ready pods of one workload before, during and after a question. */
+/**
+ * The number of ready pods of one workload before, during and after the simulated drain, failure or reboot.
+ */
 export interface WhatIfWorkload {
   readonly namespace: string;
   readonly name: string;
@@ -83,7 +97,7 @@ export interface WhatIfWorkload {
   readonly ready_end: number;
 }
 
-/** What the user accepts. */
+/** The options that say which harms the user accepts, so that they do not make a verdict unsafe. */
 export interface WhatIfAcceptance {
   /** The longest interruption that is accepted, in seconds. */
   readonly tolerate?: number;
@@ -103,13 +117,16 @@ export interface WhatIfContext {
    */
   readonly checks?: readonly WhatIfCheck[];
   /**
-   * What else can make a platform refuse, in sentences. quorate cannot check these reasons, because no
-   * supported export has the data.
+   * Sentences that list further reasons why a platform may refuse an operation. quorate cannot check them,
+   * because no supported export has the data.
    */
   readonly limits?: readonly string[];
   /** A sentence for each pattern of `ignore` that matches nothing. */
   readonly warnings?: readonly string[];
-  /** The newest time that the Kubernetes objects record. The export is no older than that. */
+  /**
+   * The newest timestamp in the exported Kubernetes objects, which is a lower bound on the time of the
+   * export.
+   */
   readonly exported_at?: string;
   /**
    * The assumed duration of a reboot in seconds, for VMs and for other machines. Each is present only if such
@@ -118,7 +135,7 @@ export interface WhatIfContext {
   readonly reboot_s?: { readonly vm?: number; readonly machine?: number };
 }
 
-/** One step of a roll, which reboots `names` together. */
+/** One step of a roll (a rolling reboot), in which the nodes or hosts in `names` are rebooted together. */
 export interface WhatIfStep extends Pick<WhatIfAnswer, "verdict" | "findings" | "workloads" | "unknowns"> {
   readonly names: readonly string[];
   /** The seconds until all pods and VMs run again, or null if a drain may not finish. */
@@ -145,7 +162,10 @@ export interface WhatIfRoll {
 
 export interface WhatIfAnswer extends WhatIfContext {
   readonly verdict: WhatIfVerdict;
-  /** `finishes` is true only if the drain finishes with every seed. `duration_s` is null otherwise. */
+  /**
+   * The result of each drain. `finishes` is true only if the drain finishes with every seed, and `duration_s`
+   * is null otherwise.
+   */
   readonly drains: readonly {
     readonly name: string;
     readonly finishes: boolean;
@@ -169,7 +189,10 @@ export interface WhatIfAnswer extends WhatIfContext {
   readonly roll?: WhatIfRoll;
   /** The options that would make the verdict safe, if added to those of the question. */
   readonly safe_with?: WhatIfAcceptance;
-  /** If no options would, the exports on which the `unknowns` depend, as sentences. */
+  /**
+   * Sentences that name the exports needed to resolve the `unknowns`. They are given only if there is no
+   * `safe_with`.
+   */
   readonly next_steps?: readonly string[];
 }
 
@@ -192,7 +215,7 @@ export function isUnsafe({ kind, accepted }: WhatIfFinding): boolean {
   return UNSAFE_KINDS.includes(kind) && !accepted;
 }
 
-/** Returns the finding whose sentence is `subject` followed by `messageSuffix`. */
+/** Creates a finding whose text is `subject` followed by `messageSuffix`. */
 export function finding(
   kind: WhatIfFinding["kind"],
   subject: string,

@@ -8,12 +8,16 @@ import { isUnsafe, type WhatIfFinding } from "./answer.ts";
 import { findingKey, type Outcome } from "./combine.ts";
 import type { LiveSite, SiteAssumption } from "./site.ts";
 
-/** Simulates the questions with the given `indexes` on a site. The result may end early, as a roll does. */
+/**
+ * Simulates the questions with the given `indexes` on a site. The returned list can be shorter than
+ * `indexes`, because a rolling reboot stops at a blocked step.
+ */
 export type Simulate = (site: LiveSite, indexes: readonly number[]) => (Outcome | undefined)[];
 
 /**
- * Returns the `cautious` outcomes with every harm that depends on an assumption turned into a gap. The
- * assumptions are lifted cumulatively, so that a harm that depends on several of them is found too.
+ * Takes the `cautious` outcomes, which assume the worse case, and turns each harm that depends on an
+ * assumption into a gap (an unknown). The assumptions are lifted cumulatively, so that a harm that depends on
+ * several is found too.
  */
 export function reportAssumedOutagesAsGaps(
   site: LiveSite,
@@ -92,8 +96,8 @@ function reconciled(cautious: Outcome, lenient: Outcome, assumption: SiteAssumpt
   }));
   return {
     ...lenient,
-    // Drop remarks that arise only when the assumption is lifted, because they would present the better case
-    // as a fact.
+    // Drop the informational findings that arise only when the assumption is lifted, because they would
+    // present the better case as a fact.
     findings: lenient.findings.filter((finding) => isUnsafe(finding) || common.has(findingKey(finding))),
     drains: lenient.drains.map((drain, i) =>
       drain.finishes && !cautious.drains[i].finishes

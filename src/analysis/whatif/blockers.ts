@@ -11,7 +11,10 @@ import type { SiteInstance } from "./site.ts";
 
 const NAMES_MAX = 3;
 
-/** The obstacles that concern a whole host, each with the clause that follows "because". */
+/**
+ * The obstacles that keep a whole host from draining. Each has a clause to put after "because" in the
+ * finding, and the check that it fails.
+ */
 const HOST_OBSTACLES: Partial<Record<ObstacleName, { clause: string; check: CheckName }>> = {
   "no management": { clause: "the management plane is down", check: "quorum" },
   "replicas needed": { clause: "its datastore needs the copies on it", check: "data-copies" },
@@ -19,8 +22,8 @@ const HOST_OBSTACLES: Partial<Record<ObstacleName, { clause: string; check: Chec
 };
 
 /**
- * Returns the `known` findings and the reasons why a drain is stuck. There is at least one, even if no cause
- * is found.
+ * Returns the `known` findings plus the reasons why the drain of `host` is stuck. The result always has a
+ * `blocked` finding, even if no cause is found.
  */
 export function blockersOf(
   probe: ProbeState,
@@ -97,7 +100,7 @@ function blockingPods(probe: ProbeState, node: number): WhatIfFinding[] {
   const remaining = simulation.mechanisms
     .kubernetes!.pods.podsOn(node)
     .filter((pod) => exported(pod).workload?.kind !== "DaemonSet" && !exported(pod).noEviction);
-  // Without the API no eviction was attempted, so no pod is to blame.
+  // While the Kubernetes API is down, no eviction is attempted, so no pod is to blame.
   if (!state.isManaged(model.hosts[node].cluster)) return [];
   return remaining.map((pod) => whyNotEvicted(probe, pod, node));
 }

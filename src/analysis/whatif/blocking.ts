@@ -1,7 +1,7 @@
 /** Decides whether something that the exports omit could block a drain. */
 import type { LiveSite, SiteGap } from "./site.ts";
 
-/** One drain of a question. */
+/** The hosts and instances involved in one of the drains that a `whatif` question asks about. */
 export interface DrainScope {
   readonly hosts: readonly number[];
   /** The pods and VMs on `hosts`. */

@@ -68,7 +68,8 @@ export function checksOf({ clusters, hasDrains }: CheckScope, outcomes: readonly
 }
 
 /**
- * Returns a sentence for each platform that lists the reasons for refusing a migration that no export shows.
+ * Returns one sentence per platform, listing its reasons for refusing a migration that quorate cannot check
+ * from any export.
  */
 export function uncheckedRefusalSentences({ clusters }: CheckScope): string[] {
   return [...new Set(clusters.map(({ table }) => table))].map(
@@ -76,7 +77,10 @@ export function uncheckedRefusalSentences({ clusters }: CheckScope): string[] {
   );
 }
 
-/** Names the input of each check that `gaps` leave undecided, unless their own sentences give the remedy. */
+/**
+ * Returns a sentence for each check that `gaps` leave undecided, naming the input that it needs. Gaps whose
+ * text already gives the remedy are skipped.
+ */
 export function nextStepsOf({ clusters }: CheckScope, gaps: readonly SiteGap[]): string[] {
   const open = new Set(gaps.flatMap(({ hasRemedy, check = "inventory" }) => (hasRemedy ? [] : check)));
   const tables = [...new Set([...clusters.map(({ table }) => table), ...Object.values(CHECK_TABLES)])];

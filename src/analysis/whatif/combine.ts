@@ -16,7 +16,7 @@ import type { SiteGap } from "./site.ts";
 /** Matches the services that everything may need, such as DNS, even if the exports show no call to them. */
 const SYSTEM_SERVICE = /^(kube-system|openshift-dns)\//;
 
-/** The outcome of one question with all seeds. */
+/** The outcome of one question, combined over all random seeds. */
 export interface Outcome extends Pick<WhatIfAnswer, "drains" | "findings" | "workloads" | "seeds"> {
   readonly gaps: readonly SiteGap[];
   /** The seconds until the last component has come back, in the median seed. */
@@ -46,15 +46,15 @@ export function verdictOf(findings: readonly WhatIfFinding[], unknowns: readonly
 
 /** Returns a key that is equal for findings that make the same statement, even if their figures differ. */
 export function findingKey({ kind, subject, text, workload, down_s, checks = [] }: WhatIfFinding): string {
-  // One subject can have several remarks from the same check. Their texts tell them apart, and are the same
-  // with every seed.
+  // One subject can have several `noted` findings from the same check. Their text serves as the key, because
+  // it tells them apart and is the same with every seed.
   if (kind === "noted" && workload === undefined && down_s === undefined && checks.length > 0) return text;
-  // The checks distinguish several remarks about one VM. They are left out for a harm to a VM, whose reason
-  // can differ between seeds.
+  // The key includes the checks for `noted` findings and for pods, to tell apart several findings about one
+  // subject. It omits them for a harm to a VM, whose reason can differ between seeds.
   return `${kind} ${workload ?? subject} ${kind === "noted" || workload ? checks : ""}`;
 }
 
-/** Returns the middle one of `sorted`, or the larger of the two in the middle. */
+/** Returns the median of `sorted`. For an even length, it returns the larger of the two middle elements. */
 function medianOf<T>(sorted: readonly T[]): T {
   return sorted[Math.floor(sorted.length / 2)];
 }
@@ -110,7 +110,7 @@ function combinedFindings(outcomes: readonly SeedOutcome[]): WhatIfFinding[] {
   return causesFirst(findings);
 }
 
-/** Rewords the finding of one pod for `count` pods of its workload. */
+/** Rewords a finding about one pod so that it describes `count` pods of the same workload. */
 function forWorkload(finding: WhatIfFinding, count: number): WhatIfFinding {
   const { subject, text, workload = subject } = finding;
   const pods = count > 1 ? `Each of ${count} pods` : "A pod";

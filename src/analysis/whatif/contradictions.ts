@@ -1,6 +1,6 @@
 /**
- * Finds what the exports show as working although the model starts with it down. The simulation cannot harm
- * such a service or VM any further, so a question that touches it is at best unknown.
+ * Finds services and VMs that work according to the exports, but start out down in the model. The simulation
+ * cannot harm them any further, so a question that affects them is at best unknown.
  */
 import type { Model } from "../../model/model.ts";
 import type { Part } from "../../model/services.ts";
@@ -35,7 +35,10 @@ function serviceGaps(probe: ProbeState): SiteGap[] {
   });
 }
 
-/** Returns the hosts and instances of a service, without those of the reported services that it calls. */
+/**
+ * Returns the hosts and instances that a service needs, directly or indirectly. It does not follow
+ * dependencies on other reported services.
+ */
 function membersOf({ model, services }: LiveSite, service: number): Part[] {
   const found = new Map<string, Part>([[`service ${service}`, { kind: "service", index: service }]]);
   // Iterating over a Map also visits the entries that are added meanwhile, so this follows indirect
@@ -46,7 +49,10 @@ function membersOf({ model, services }: LiveSite, service: number): Part[] {
   return [...found.values()].filter(({ kind }) => kind === "host" || kind === "instance");
 }
 
-/** Returns the exported host of `member`, unless the exports show that the member itself does not work. */
+/**
+ * Returns the host on which the exports place a service's member, or the member itself if it is a host.
+ * Returns undefined for an instance that the exports show as not working.
+ */
 function workingHostOf({ model, instances }: LiveSite, { kind, index }: Part): number | undefined {
   if (kind === "host") return index;
   return instances[index]?.state === undefined ? model.instances[index].beginsOn?.[0] : undefined;
@@ -71,7 +77,10 @@ function vmGaps({ model, hosts, instances }: LiveSite): SiteGap[] {
   });
 }
 
-/** Applies `gap` to `hosts`, and to the loss of any hypervisor or failure domain on which they depend. */
+/**
+ * Returns copies of `gap` that concern `hosts`, and the loss of any hypervisor or failure domain on which
+ * those hosts depend.
+ */
 function gapsOnHosts(model: Model, hosts: readonly number[], gap: SiteGap): SiteGap[] {
   if (hosts.length === 0) return [];
   const machines = new Set(hosts);

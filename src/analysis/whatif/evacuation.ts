@@ -7,7 +7,7 @@ import { formatDuration } from "../../text/format/format.ts";
 import { finding, type WhatIfFinding } from "./answer.ts";
 import type { ProbeState } from "./probe-state.ts";
 
-/** Powers off the VMs on `host` that the platform's maintenance mode stops, instead of evicting them. */
+/** Powers off the VMs on `host` that the platform's maintenance mode shuts down rather than migrates. */
 export function stopUnmovedVms({ site, simulation }: ProbeState, host: number): void {
   for (const vm of simulation.context.state.instancesOn(host)) {
     const { stops, isAgent } = site.instances[vm] ?? {};
@@ -18,8 +18,8 @@ export function stopUnmovedVms({ site, simulation }: ProbeState, host: number): 
 }
 
 /**
- * Puts the VMs of `host` in another order for each `replication`, where no export gives the order in which
- * they migrate or restart. Six replications try every order of three VMs.
+ * Reorders the VMs of `host` differently for each `replication`, if no export gives the order in which they
+ * migrate or restart. Six replications cover every order of three VMs.
  */
 export function permuteEvacuationOrder(
   { site, simulation }: ProbeState,
@@ -35,8 +35,9 @@ export function permuteEvacuationOrder(
 }
 
 /**
- * Moves off `host` the data copies that a volume needs to stay accessible, as vSAN does in its default mode.
- * The simulation moves them instantly, so the function returns the seconds that the move would really take.
+ * Moves data copies off `host` if their volume would otherwise become inaccessible, as vSAN does in its
+ * default mode. The simulation moves them instantly, so the function returns the seconds that the move would
+ * really take.
  */
 export function moveNeededCopies(
   { site, simulation }: ProbeState,

@@ -21,8 +21,8 @@ interface RedundantSet {
 }
 
 /**
- * Returns a finding for each quorum or workload that has lost its redundancy. `when` is the phrase with which
- * the finding says when that is the case.
+ * Returns a finding for each quorum or workload that has lost its redundancy. `when` goes into the finding's
+ * text, to say when the redundancy is missing.
  */
 export function exposureFindings(
   probe: ProbeState,
@@ -31,7 +31,8 @@ export function exposureFindings(
   const quorums = probe.simulation.context.model.quorums.map(
     ({ name, members }): RedundantSet => ({ name, members, need: majority(members.length), noun: "members" }),
   );
-  // Skip quorums with an assumed controller, because the exports do not show where it runs.
+  // Skip quorums that include a controller host that the import only assumed, because the exports do not show
+  // where it runs.
   const isKnown = ({ members }: RedundantSet): boolean =>
     !members.some(({ kind, index }) => kind === "host" && probe.site.hosts[index].isAssumed);
   return [...quorums.filter(isKnown), ...replicatedWorkloads(probe)]
@@ -72,7 +73,8 @@ function exposureOf(
   when: string,
 ): WhatIfFinding | undefined {
   const up = members.filter((member) => isUp(probe, member));
-  // A set that is already down gets no exposure, because `outageFindings` reports its outage.
+  // A quorum or workload that is already down is not reported as exposed, because `outageFindings` reports
+  // its outage.
   if (up.length < need) return undefined;
   const remaining = up.filter((member) => !isDrained(probe, member));
   const time = remaining.length < up.length ? "once the drained nodes are off" : when;

@@ -120,7 +120,8 @@ export function podFinding(
 function harmsToPod(probe: ProbeState, replica: number, wasDrained: boolean): WhatIfFinding[] {
   const pod = probe.site.instances[replica] as SiteInstance;
   const { workload, emptyDir, erases } = pod;
-  // The pod of a DaemonSet serves only its own node, so losing both together harms nothing else.
+  // The pod of a DaemonSet serves only its own node, so losing the pod along with the node harms nothing
+  // else.
   if (workload?.kind === "DaemonSet") return [];
   const isDeleted = probe.recorder.displaced.has(replica);
   const fate = whyNotRunning(probe, replica);
@@ -198,7 +199,7 @@ function harmsToVm(probe: ProbeState, vm: number, wasDrained: boolean): WhatIfFi
   const { state, parts } = simulation.context;
   const part = parts.firstInstance + vm;
   const exported = site.instances[vm];
-  // A VM has a fault only if the question failed it, and the failure that the user asked about is not
+  // A VM has a fault only if the question itself failed it. The user asked for that failure, so it is not
   // reported as a finding.
   const wasFailedByQuestion = state.faults[vm] > 0;
   if (

@@ -21,8 +21,8 @@ export interface HostDrain {
 }
 
 /**
- * A drain that has been requested. `seconds` is the extra time that it takes in addition to the simulated
- * time.
+ * A drain that has been requested. Its `seconds` counts only time that the simulation does not cover, such as
+ * moving copies of data.
  */
 interface BegunDrain extends HostDrain {
   /** True if the simulation has yet to finish it. */
@@ -33,7 +33,7 @@ interface BegunDrain extends HostDrain {
 const DRAIN_TIME_MAX = 6 * HOUR;
 /** A VM that waits for responders for more seconds than this counts as staying down. */
 const RESPONSE_TIME_MAX = 30 * DAY;
-/** The seconds that pods get to start after the latest VM has come back. */
+/** The seconds that pods are given to start after the last VM has come back up. */
 const QUIET_TIME = HOUR;
 
 /**
@@ -68,8 +68,8 @@ export class SiteOperator {
   }
 
   /**
-   * Waits `seconds`, and again for as long as a VM waits for responders. Otherwise a slow response would look
-   * like a VM that stays down.
+   * Advances the simulation by `seconds`, repeatedly, until no VM is starting or waiting for responders and
+   * the site has settled. Otherwise a slow response would look like a VM that stays down.
    */
   waitForRecovery(seconds: number): void {
     const { simulation, recorder } = this.#probe;
@@ -104,7 +104,10 @@ export class SiteOperator {
     else simulation.runScriptedEvent(cordon);
   }
 
-  /** Drains the closed `hosts` at the same time, and waits until each has finished or counts as blocked. */
+  /**
+   * Drains `hosts` at the same time, and waits until each drain has finished or counts as blocked. Call
+   * `close` on the hosts first.
+   */
   drain(hosts: readonly number[]): HostDrain[] {
     const { recorder } = this.#probe;
     const start = this.now;
@@ -139,7 +142,10 @@ export class SiteOperator {
     for (const event of new Set(events)) this.#probe.simulation.runScriptedEvent(event);
   }
 
-  /** Switches off a drained node. A hypervisor is out of service as soon as it is drained. */
+  /**
+   * Switches off a drained Kubernetes node. It does nothing for a hypervisor, which is out of service as soon
+   * as it is drained.
+   */
   switchOff(host: number): void {
     const { simulation, recorder } = this.#probe;
     const { model, state } = simulation.context;
@@ -199,7 +205,8 @@ export class SiteOperator {
     if (state.instancesOn(host).length === 0 && !state.isServing(host)) return { seconds: 0, findings: [] };
     stopUnmovedVms(probe, host);
     const copies = moveNeededCopies(probe, host);
-    // The engine starts maintenance only on an open hypervisor, so the host is reopened for that instant.
+    // The engine starts maintenance only on a hypervisor that accepts VMs, so the host is enabled again just
+    // before its drain starts.
     state.setDisabled(host, false);
     if (probe.site.hosts[host].closed) state.endDraining(host);
     probe.simulation.runScriptedEvent(this.#events.ofHost[host].drain);

@@ -11,14 +11,16 @@ import type { LiveSite } from "./site.ts";
 
 const SEEDS_MIN = 3;
 const SEEDS_MAX = 20;
-/** Large sites get fewer seeds, so that the product of instances, questions and seeds stays near this. */
+/**
+ * The target for the product of instances, questions and seeds. Large sites get fewer seeds to stay near it.
+ */
 const WORK_BUDGET = 50_000;
 
 export const SEED = "whatif";
 
 export type OnProgress = (done: number, of: number) => void;
 
-/** How questions are simulated. */
+/** The options for simulating a list of `whatif` questions. */
 export interface SimulationPlan {
   readonly seeds: number;
   /**
@@ -90,8 +92,8 @@ function withHidden(actual: Outcome, forced: Outcome | undefined): Outcome {
 }
 
 /**
- * Adds the unsuitable choices that Proxmox VE's HA would make before its release 5.1.2, when it counted only
- * guests with HA. No export shows the release.
+ * Adds a gap for each unsuitable node that Proxmox VE's HA would choose before release 5.1.2, when it counted
+ * only HA-managed guests. No export shows which release is installed.
  */
 function withOlderHa(
   site: LiveSite,
@@ -144,7 +146,8 @@ function simulated(
 ): Outcome[] {
   const probe = new SiteProbe(site, questions, force);
   const outcomes = questions.map((): SeedOutcome[] => []);
-  // The seeds are the outer loop, because all questions can share the costly `begin`.
+  // The seeds are the outer loop, so that the costly `probe.begin` runs once per seed instead of once per
+  // question.
   for (let seed = 0; seed < seeds; seed++) {
     probe.begin(SEED, seed);
     let i = 0;

@@ -21,10 +21,13 @@ interface HostEvents {
   readonly fail: number;
 }
 
-/** The model that `whatif` simulates, with the index in its script of the event for each possible action. */
+/**
+ * The model that `whatif` simulates, together with the script index of the event that performs each possible
+ * action.
+ */
 export interface ProbeModel {
   readonly model: Model;
-  /** The events that break what is already broken at the site. */
+  /** The scripted events that reproduce the failures that the exports already show. */
   readonly existingFaults: readonly number[];
   readonly ofHost: readonly HostEvents[];
   /** The event that fails each domain. */
@@ -81,8 +84,8 @@ export function probeModel(site: LiveSite, failingVms: ReadonlySet<number>): Pro
 }
 
 /**
- * Returns a test of whether a VM may migrate to a host, under the limits that apply only to
- * live migrations.
+ * Returns a test of whether a VM may migrate to a host. It checks only the host restrictions that apply to
+ * live migrations but not to restarts.
  */
 function migrationTestOf({ limits }: LiveSite): LiveState["mayMigrate"] {
   const uses = limits.flatMap((limit) => (limit.only ? limit.instances.map((vm) => ({ vm, limit })) : []));
@@ -90,7 +93,10 @@ function migrationTestOf({ limits }: LiveSite): LiveState["mayMigrate"] {
   return (vm, target) => !usesOf.get(vm)?.some(({ limit }) => limit.excluded.has(target));
 }
 
-/** Expresses each limit that also concerns restarts as a mandatory host affinity. */
+/**
+ * Converts each host restriction that applies to restarts as well as migrations into a mandatory host
+ * affinity rule.
+ */
 function rulesOfLimits({ model, limits }: LiveSite): Rule[] {
   const placeOfHost = Int32Array.from(model.hosts.keys());
   const general = limits.filter(({ only }) => only === undefined);
@@ -130,8 +136,8 @@ function addHostEvents(builder: InjectionBuilder, { hosts, clusters }: Model, ho
 }
 
 /**
- * Returns a copy of `cluster` with automatic rebalancing and the overload model turned off, in which a
- * blocked drain waits indefinitely.
+ * Returns a copy of `cluster` with automatic rebalancing and the overload model turned off. A blocked drain
+ * in the copy waits indefinitely.
  */
 function withoutOwnActivity(cluster: Cluster): Cluster {
   return {

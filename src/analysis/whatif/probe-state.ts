@@ -41,7 +41,7 @@ export function hasOnlyPaused({ simulation, recorder }: ProbeState, vm: number):
 /** Returns whether a host, an instance or a domain is up now. */
 export function isUp({ site, simulation }: ProbeState, { kind, index }: Part): boolean {
   const { state } = simulation.context;
-  // A domain is down only if it represents a broken static pod. Any other one that is asked about is a
+  // A domain counts as down only if it represents a broken static pod. Any other domain passed here is a
   // witness outside the cluster, which is assumed to be up.
   if (kind === "domain") return !site.brokenStaticPods.some(({ domain }) => domain === index);
   return kind === "host" ? state.isServing(index) : state.available[index] === 1;

@@ -1,4 +1,7 @@
-/** Simulates questions, each from the live state of the site, and the steps of a roll one after another. */
+/**
+ * Simulates `whatif` questions. Each question starts from the site's live state, whereas each step of a roll
+ * (a rolling reboot) starts from the state that the previous step left.
+ */
 
 import { FailureProbe } from "../../engine/failure-tests/failure-probe.ts";
 import { POD_RUNNING } from "../../engine/mechanisms/kubernetes/pod-table.ts";
@@ -38,14 +41,17 @@ export interface WhatIfQuestion {
   readonly failures: readonly SiteTarget[];
 }
 
-/** Returns all that a question drains, in the order of its answer's `drains`. */
+/**
+ * Returns the targets that a question drains, including those that it reboots, in the same order as `drains`
+ * in its answer.
+ */
 export function drainTargetsOf({ drains, reboots = [] }: WhatIfQuestion): SiteTarget[] {
   return [...drains, ...reboots];
 }
 
 /** The outcome of one drain with one seed. */
 export interface SimulatedDrain {
-  /** The seconds that it takes, or Infinity if it is blocked. */
+  /** The duration of the drain in seconds, or Infinity if the drain is blocked. */
   readonly seconds: number;
   readonly mayBeBlocked: boolean;
   readonly isManual: boolean;
@@ -56,9 +62,9 @@ export interface SeedOutcome {
   readonly drains: readonly SimulatedDrain[];
   readonly findings: readonly WhatIfFinding[];
   readonly workloads: ReadonlyMap<SiteWorkload, WhatIfWorkload>;
-  /** The gaps that could change the outcome. */
+  /** The gaps (facts that the exports or the model lack) that could change the outcome. */
   readonly gaps: readonly SiteGap[];
-  /** The seconds until the last component has come back. */
+  /** The time from the start of the question until a component last went up or down, in seconds. */
   readonly seconds: number;
 }
 
@@ -67,15 +73,20 @@ interface ActionLog {
   readonly drains: ReadonlyMap<number, HostDrain>;
   /** The hosts that a reboot has switched off. */
   readonly off: readonly number[];
-  /** The replicas that had no running pod just before those hosts returned. */
+  /** The replicas that had no running pod just before the rebooted hosts returned. */
   readonly waiting: readonly number[];
   /** The findings about redundancy that was missing just before the rebooted hosts returned. */
   readonly exposedMeanwhile: readonly WhatIfFinding[];
 }
 
-/** The seconds that the platform gets to react to the existing faults, before any question. */
+/**
+ * The simulated time in which the platform can react to the site's existing faults before any question
+ * begins, in seconds.
+ */
 const SETTLING_TIME = 600;
-/** The seconds that pods and VMs get to run again after drains or reboots, and after failures. */
+/**
+ * The simulated time allowed for pods and VMs to recover, in seconds. `afterDrains` also applies to reboots.
+ */
 const RECOVERY_TIME = { afterDrains: HOUR, afterFailures: 6 * HOUR };
 
 /** Simulates questions about one site. Call `begin` for each seed, and then `ask` or `roll`. */
@@ -83,7 +94,7 @@ export class SiteProbe {
   readonly #site: LiveSite;
   readonly #events: ProbeModel;
   readonly #simulation: FailureProbe;
-  /** The workloads, each as the list of its groups. */
+  /** The Kubernetes workloads, each as a list of its instance groups. Only a Job can have several. */
   readonly #workloads: readonly (readonly SiteWorkload[])[];
   readonly #state: ProbeState;
   readonly #operator: SiteOperator;
@@ -160,7 +171,8 @@ export class SiteProbe {
     this.#simulation.tryFailure([], 0);
     const { gaps, unfitting } = pendingPodGaps(this.#state);
     this.#contradictions ??= contradictionGaps(this.#state);
-    // A Pending pod that fits nowhere now is queued, so that it competes for the room on a rebooted node.
+    // Queue the Pending pods that fit on no node, so that they compete for the capacity of a rebooted node
+    // when it returns.
     if (reboots.length > 0)
       this.#simulation.intervene(({ kubernetes }) => {
         for (const pod of unfitting) kubernetes?.scheduler.add(pod);
@@ -297,7 +309,10 @@ export class SiteProbe {
     };
   }
 
-  /** Returns the workloads that had a pod among `residents`, or whose number of ready pods has changed. */
+  /**
+   * Returns the ready-pod counts of each affected workload. A workload is affected if it had a pod among
+   * `residents`, the instances on the drained hosts, or if a pod's readiness changed.
+   */
   #affectedWorkloads(residents: readonly number[], readyBefore: readonly number[]): SeedOutcome["workloads"] {
     const { fewestReady } = this.#recorder;
     const onDrainedNodes = new Set(residents.map((instance) => this.#site.instances[instance]?.workload));

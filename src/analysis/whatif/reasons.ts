@@ -42,7 +42,7 @@ function summaryOf(noun: string, refusals: readonly HostRefusal[]): string {
   return clauses.join(", ");
 }
 
-/** Returns why `replica` gets no successor once its pod is deleted, or undefined if it gets one. */
+/** Returns why the deleted pod of `replica` is not replaced, or undefined if a replacement pod is created. */
 export function whyNoSuccessor({ site, simulation }: ProbeState, replica: number): CheckedFact | undefined {
   const { pods, scheduler } = simulation.mechanisms.kubernetes!;
   const quota: SiteQuota | undefined = site.quotas[scheduler.quotas?.refusing(pods.current[replica]) ?? NONE];
@@ -84,8 +84,8 @@ function nodeRefusals({ site, simulation }: ProbeState, replica: number): HostRe
   return ranking.refusals(pod).flatMap((refusal, position) => {
     if (refusal === undefined) return [];
     const node = nodes[position];
-    // The simulation represents every closed node as cordoned, so the real reason, such as a taint, comes
-    // from the exports.
+    // The simulation treats every node that accepts no new pods as cordoned, so take the real reason, such as
+    // a taint, from the exports.
     const { closed } = site.hosts[node];
     if (refusal === "cordoned" && closed) return refusalForState(closed);
     if (refusal === "not permitted" && site.instances[replica]?.outOfReach?.has(node))
@@ -97,7 +97,10 @@ function nodeRefusals({ site, simulation }: ProbeState, replica: number): HostRe
   });
 }
 
-/** Returns why no other host takes `vm` in the given `move`, or undefined if one does. */
+/**
+ * Returns why `vm` cannot be migrated to or restarted on any other host, depending on `move`. Returns
+ * undefined if a host can take it.
+ */
 export function whyNoHostTakes(
   probe: ProbeState,
   vm: number,
@@ -142,7 +145,10 @@ function whyNotTogether(
   };
 }
 
-/** Words the engine's reason with the names and the checks of the exports. */
+/**
+ * Translates the engine's reason why `host` refuses `vm` into a phrase that uses the site's real names, and
+ * identifies the platform check that fails.
+ */
 export function describeRefusal(
   { site, simulation }: ProbeState,
   vm: number,

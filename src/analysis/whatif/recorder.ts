@@ -15,11 +15,14 @@ export class QuestionRecorder extends Listener {
   readonly longestOutage = new Map<number, number>();
   /** The time at which each component that is still down went down. */
   readonly downSince = new Map<number, number>();
-  /** For each group in which a pod has changed its readiness, the fewest ready pods that its workload had. */
+  /**
+   * The lowest number of ready pods that each workload reached, keyed by instance group. A group has an entry
+   * only if the readiness of one of its pods changed.
+   */
   readonly fewestReady = new Map<number, number>();
   /** The replicas whose pod has been deleted, and the VMs that have moved. */
   readonly displaced = new Set<number>();
-  /** The instances that have stopped running, unlike those that only paused. */
+  /** The instances that have stopped running. Instances that only paused are not included. */
   readonly lost = new Set<number>();
   /** The instances whose volume has stopped serving I/O at some time. */
   readonly stalled = new Set<number>();
@@ -40,7 +43,7 @@ export class QuestionRecorder extends Listener {
   readonly obstacles = new Map<number, Obstacle>();
   /** For each guest, the first node that HA would choose although the node refuses the guest. */
   readonly refusedChoices = new Map<number, { host: number; reason: PlacementRefusal | undefined }>();
-  /** For each VM that was preempted, the VM that took its room. */
+  /** Maps each preempted VM to the VM that preempted it. */
   readonly preemptedBy = new Map<number, number>();
   private readonly context: Context;
   private readonly pods: PodTable | undefined;
@@ -61,13 +64,13 @@ export class QuestionRecorder extends Listener {
     return (this.siblings.get(group) ?? [group]).reduce((sum, each) => sum + readyIn[each], 0);
   }
 
-  /** Forgets the previous question. */
+  /** Clears everything that was recorded for the previous question. */
   clear(): void {
     this.deletions.clear();
     this.clearStep();
   }
 
-  /** Forgets the previous step of a roll. */
+  /** Clears what was recorded for the previous step of a roll (a rolling reboot), but keeps `deletions`. */
   clearStep(): void {
     this.rebooted.clear();
     this.longestOutage.clear();

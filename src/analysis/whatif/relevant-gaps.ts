@@ -1,10 +1,10 @@
-/** Selects the gaps of the exports that can change the answer to one question. */
+/** Selects the gaps (facts that the exports or the model lack) that can change the answer to one question. */
 import { disturbedInstances, type ProbeState } from "./probe-state.ts";
 import type { SiteGap, SiteTarget } from "./site.ts";
 
 /**
- * Returns a gap for each Pending pod that seems to fit a node, because the unknown cause may affect new pods
- * too. `unfitting` are the other Pending pods.
+ * Returns a gap for each pod that is Pending although it seems to fit a node, because the unknown cause may
+ * affect new pods too. `unfitting` lists the Pending pods that fit no node.
  */
 export function pendingPodGaps({ site, simulation }: ProbeState): { gaps: SiteGap[]; unfitting: number[] } {
   const [gaps, unfitting]: [SiteGap[], number[]] = [[], []];
@@ -21,8 +21,8 @@ export function pendingPodGaps({ site, simulation }: ProbeState): { gaps: SiteGa
 
 /**
  * Returns a gap for each unready pod among the `residents` of the drained nodes. The model assumes that the
- * pod's successor becomes ready, and a disruption budget or a service may depend on that once a healthy pod
- * is gone.
+ * pod's replacement becomes ready. If a healthy pod is lost too, a disruption budget or a service may depend
+ * on that assumption.
  */
 export function unreadyPodGaps({ site, simulation }: ProbeState, residents: readonly number[]): SiteGap[] {
   return residents.flatMap((replica): SiteGap | [] => {
@@ -86,7 +86,10 @@ export function datastoreGaps(failures: readonly SiteTarget[]): SiteGap[] {
 /** The cores and the memory that are not claimed on a host. */
 type FreeCapacity = readonly [cores: number, memory: number];
 
-/** Returns the free capacity of each KubeVirt hypervisor that is also a node, and of that node. */
+/**
+ * Returns the free capacity, by host index, of each machine that is both a KubeVirt hypervisor and a
+ * Kubernetes node. The model has one host for each of the two roles, so such a machine has two entries.
+ */
 export function freeCapacityOf({ site, simulation }: ProbeState): Map<number, FreeCapacity> {
   const { model, state } = simulation.context;
   const hosts = site.hosts.flatMap(({ node }, host) => (node === undefined ? [] : [host, node]));

@@ -1,4 +1,6 @@
-/** Lists what the user should know about the VMs of a question, although it does not decide the verdict. */
+/**
+ * Builds the informational findings of a question, which are shown to the user but do not affect the verdict.
+ */
 
 import { POD_PENDING } from "../../engine/mechanisms/kubernetes/pod-table.ts";
 import { formatDuration, pluralize } from "../../text/format/format.ts";
@@ -30,7 +32,10 @@ export function informationalFindings(
   ];
 }
 
-/** Reports the `replicas` that had no running pod while their node was off, and have one again. */
+/**
+ * Returns a finding for each of `replicas`, which had no running pod while their node was off but have since
+ * recovered.
+ */
 export function waitingReplicaFindings({ site }: ProbeState, replicas: readonly number[]): WhatIfFinding[] {
   return replicas.map((replica) =>
     podFinding(
@@ -54,7 +59,10 @@ export function brokenHostFindings({ site }: ProbeState, rebooted: readonly numb
     );
 }
 
-/** Names the autoscaler of each cluster in which a successor stays Pending. */
+/**
+ * Returns a remark that the autoscaler may add a node, for each cluster that has an autoscaler and a
+ * replacement pod that stays Pending.
+ */
 function autoscalers(probe: ProbeState): WhatIfFinding[] {
   const { site, simulation, recorder } = probe;
   const pods = simulation.mechanisms.kubernetes?.pods;

@@ -35,8 +35,8 @@ export function reserveRefusalsOf(
 }
 
 /**
- * Returns the outages and gaps that result from losing more hosts than a reserve allows, once all steps are
- * done.
+ * Returns an outage finding or a gap for each set of hosts that has more members out of service than it
+ * tolerates. Call it after all drains, reboots and failures of a question.
  */
 export function exceededReserves(
   site: LiveSite,

@@ -20,7 +20,7 @@ const EVERY_SIZE_MAX = 16;
 
 type ParallelSearch = Pick<WhatIfRoll, "largest_parallel" | "tested_parallel" | "tested_all">;
 
-/** A roll's answer before the search for the largest safe step. */
+/** The answer for a roll, without the fields that the search for the largest safe step size adds. */
 type RolledAnswer = Omit<WhatIfAnswer, "roll"> & { readonly roll: Omit<WhatIfRoll, keyof ParallelSearch> };
 
 function stepsOf(targets: readonly SiteTarget[], parallel: number): WhatIfQuestion[] {

@@ -1,4 +1,7 @@
-/** A site in its live state, with the real names of its components. Numbers are indexes into its model. */
+/**
+ * The types that describe a site in its live state, with the real names of its components. Components are
+ * referred to by their indexes in the site's model.
+ */
 
 import type { CheckTable } from "../../catalog/checks/definition.ts";
 import type { CheckName } from "../../catalog/checks/index.ts";
@@ -14,20 +17,23 @@ export interface SiteTarget {
   readonly aliases: readonly string[];
   /** "node", "host", "datastore", or the kind of a domain. */
   readonly kind: string;
-  /** The hosts or nodes that a drain empties. */
+  /** The hosts or nodes that are emptied when this target is drained. */
   readonly hosts: readonly number[];
   /** The labels of a node. */
   readonly labels?: Readonly<Record<string, string>>;
   readonly domain?: number;
   readonly datastore?: {
-    /** The VMs that have files on it. */
+    /** The VMs that have files on this datastore. */
     readonly instances: readonly number[];
     readonly clusters: readonly number[];
     readonly areUsersUnknown: boolean;
   };
 }
 
-/** What a check has found about a VM or pod, in words that follow its name, such as "has a local disk". */
+/**
+ * A fact that a check found about a VM or pod. `messageSuffix` follows the VM's or pod's name in a message,
+ * as in "has a local disk".
+ */
 export interface CheckedFact {
   readonly check: CheckName;
   readonly messageSuffix: string;
@@ -63,29 +69,37 @@ export interface SiteQuota extends PodQuota {
   readonly messageSuffix: string;
 }
 
-/** A VM, or a replica of a workload with the pod that it has now. */
+/** A VM, or one replica of a Kubernetes workload together with its current pod. */
 export interface SiteInstance {
   readonly name: string;
   readonly workload?: SiteWorkload;
   readonly budgets?: readonly SiteBudget[];
-  /** Why the API server refuses to evict the pod, whatever its budgets. */
+  /** Why the API server refuses to evict the pod, regardless of any disruption budget. */
   readonly noEviction?: CheckedFact;
-  /** Why nothing runs in the place of the pod once it is deleted. */
+  /** Why the pod is not replaced after it is deleted. */
   readonly noSuccessor?: CheckedFact;
-  /** What else the deletion of the pod, or the stop of the VM, destroys. */
+  /** The data that is lost when the pod is deleted or the VM is stopped. */
   readonly erases?: CheckedFact;
   /** The nodes that cannot attach the volumes of the pod. */
   readonly outOfReach?: ReadonlySet<number>;
   /**
-   * Absent for a healthy pod. A "pending" pod has no node. An "unstarted" pod has one, but is still in the
-   * phase Pending, so that no budget protects it.
+   * The state of an unhealthy pod; absent for a healthy one. A "pending" pod has no node. An "unstarted" pod
+   * has a node but is still in the phase Pending, so no disruption budget protects it.
    */
   readonly state?: "unready" | "unstarted" | "pending";
-  /** A lower bound on the seconds that the pod took from its scheduling until it was first ready. */
+  /**
+   * A lower bound on the pod's real startup time, from being scheduled until it was first ready, in seconds.
+   */
   readonly observedStart?: number;
-  /** The name of the service that stands for the pod's workload and others, such as Rook's OSDs. */
+  /**
+   * The name of the combined service, such as Rook's OSDs, that represents this pod's workload together with
+   * other workloads.
+   */
   readonly partOf?: string;
-  /** What a deletion of the pod erases: the data of a database, cache or broker, or some other emptyDir. */
+  /**
+   * The kind of emptyDir data that is erased when the pod is deleted: "store" for a database, cache or
+   * broker, and "other" for anything else.
+   */
   readonly emptyDir?: "store" | "other";
   /** Why the VM cannot be live-migrated. */
   readonly immovable?: CheckedFact;
@@ -95,12 +109,15 @@ export interface SiteInstance {
   readonly stops?: CheckedFact;
   /** Set if the VM stays down after its host has failed. */
   readonly notRestarted?: CheckedFact;
-  /** True if the VM serves only its own host, so that losing both together harms nothing else. */
+  /**
+   * True for an agent VM, which serves only its own host. Losing it together with that host does no further
+   * harm.
+   */
   readonly isAgent?: boolean;
   /** Why a drain does not move the VM by itself, as a clause such as "DRS is off in prod". */
   readonly whyManual?: string;
   /**
-   * Phrases for the rules that bind the VM to some hosts. For a rule named licenses, the phrase is "the rule
+   * The placement rules that bind the VM to certain hosts, each as a phrase for messages, such as "the rule
    * licenses".
    */
   readonly rules?: readonly string[];
@@ -108,7 +125,10 @@ export interface SiteInstance {
 
 export interface SiteHost {
   readonly name: string;
-  /** True for a controller that the platform adds and the exports lack. */
+  /**
+   * True for a controller host that is not in the exports, but that the model adds because the platform needs
+   * it.
+   */
   readonly isAssumed?: boolean;
   /** Why the host or node accepts no new pods or VMs, such as "cordoned". */
   readonly closed?: string;
@@ -116,7 +136,7 @@ export interface SiteHost {
   readonly staysClosed?: boolean;
   /** True for a node that is a VM, even if the exports lack its hypervisor. */
   readonly isVm?: boolean;
-  /** Why it is down, such as "NotReady". */
+  /** Why the host or node is down, such as "NotReady". */
   readonly broken?: string;
   /** The Kubernetes node that is the same machine as this KubeVirt hypervisor, and shares its capacity. */
   readonly node?: number;
@@ -125,9 +145,9 @@ export interface SiteHost {
 /** What `whatif` knows about a cluster beyond its model. */
 export interface SiteClusterFacts {
   readonly table: CheckTable;
-  /** The exported name of a cluster of hypervisors. */
+  /** The cluster's name in the exports. It is set only for a cluster of hypervisors. */
   readonly name?: string;
-  /** The checks for which the exports lack the input. */
+  /** The names of the checks whose input data is missing from the exports. */
   readonly missingInputs: ReadonlySet<string>;
   /**
    * The phrase that completes "the host is ..." when a host has no room for a VM. The default is "too full".
@@ -135,13 +155,19 @@ export interface SiteClusterFacts {
   readonly whyFull?: string;
   /** Replaces `whyFull` if the host lacks only CPU. */
   readonly whyCpuFull?: string;
-  /** True if the platform has no known order in which VMs leave a host. */
+  /** True if the order in which the platform moves VMs off a host is unknown. */
   readonly isOrderUnknown?: boolean;
-  /** True if the datastore moves the data that it needs off a host that enters maintenance. */
+  /**
+   * True if, when a host enters maintenance, the datastore moves away any replicas that a volume needs to
+   * stay available, as vSAN does.
+   */
   readonly movesCopies?: boolean;
-  /** The autoscaler of its nodes, such as "Karpenter". */
+  /** The name of the cluster's node autoscaler, such as "Karpenter". */
   readonly autoscaler?: string;
-  /** The newest time that its objects record, in milliseconds since 1970. */
+  /**
+   * The latest timestamp on any of the cluster's objects, in milliseconds since 1970. It approximates the
+   * time of the export.
+   */
   readonly newestTime?: number;
 }
 
@@ -151,11 +177,17 @@ export interface SiteLimit {
   readonly refusal: HostRefusal;
   readonly instances: readonly number[];
   readonly excluded: ReadonlySet<number>;
-  /** Set if a VM can still restart on the excluded hosts. */
+  /**
+   * Set if the restriction applies only to live migration, so that a VM can still restart on the excluded
+   * hosts.
+   */
   readonly only?: "migration";
 }
 
-/** A set of hosts of which only some may be out of service, such as those with the replicas of a volume. */
+/**
+ * A set of hosts that tolerates only a limited number of its members being out of service, such as the hosts
+ * that hold a volume's replicas.
+ */
 export interface HostReserve<Host = number> {
   readonly check: CheckName;
   readonly hosts: readonly Host[];
@@ -175,15 +207,15 @@ export interface HostReserve<Host = number> {
   readonly messageSuffix: string;
 }
 
-/** Something that the exports leave open, and for which `whatif` assumes the worse case. */
+/** A worst-case assumption that `whatif` makes where the exports leave a fact open. */
 export interface SiteAssumption {
   /** The platform check whose findings may be due only to this assumption. */
   readonly check: CheckName;
   /** The condition under which the assumption is false, worded as the clause that follows "unless". */
   readonly unless: string;
-  /** True if `unless` says what would settle the assumption. */
+  /** True if the text of `unless` already tells the user how to confirm or rule out the assumption. */
   readonly hasRemedy?: boolean;
-  /** Returns a copy of the site in which the better case holds instead. */
+  /** Returns a copy of the site without this assumption, so that the more favorable case applies. */
   readonly lift: (site: LiveSite) => LiveSite;
   /**
    * If true, the assumption affects only `blocked` findings, and the result of `lift` is ignored if any drain
@@ -191,13 +223,13 @@ export interface SiteAssumption {
    */
   readonly mustUnblock?: boolean;
   /**
-   * Set if the better case can leave a quorum or a workload exposed after a failure. It is the condition of
-   * that case, worded as the clause that follows "if".
+   * Set if lifting the assumption can leave a quorum or workload exposed after a failure. The text completes
+   * the sentence "This holds if ..." in such a finding.
    */
   readonly exposesIf?: string;
 }
 
-/** The components that a gap concerns. */
+/** The hosts and instances that a `SiteGap` applies to. */
 export interface GapComponents {
   readonly hosts?: readonly number[];
   readonly instances?: readonly number[];
@@ -211,22 +243,28 @@ export interface GapComponents {
 export interface SiteGap extends GapComponents {
   /** A complete sentence, which the answer lists under `unknowns`. */
   readonly text: string;
-  /** True if `text` says what would settle the gap. */
+  /** True if `text` already tells the user how to close the gap. */
   readonly hasRemedy?: boolean;
   /** If true, the gap matters only if all of `instances` are disturbed. */
   readonly needsAll?: boolean;
-  /** Set if the gap matters only when one of its components is drained, or only when it is lost. */
+  /**
+   * Restricts when the gap matters: "drain" only if one of its components is drained, and "failure" only if
+   * one is lost.
+   */
   readonly step?: "drain" | "failure";
-  /** The failure domains that a question must name for the gap to matter. */
+  /** The gap matters if a question drains or fails one of these failure domains by name. */
   readonly domains?: readonly number[];
-  /** The check that stays undecided. The default is `inventory`. */
+  /** The name of the check that this gap leaves undecided. The default is `inventory`. */
   readonly check?: CheckName;
   /**
    * Whether the gap could hide something that blocks a drain of its components. If it is absent, `mayBlock`
    * in `blocking.ts` decides.
    */
   readonly mayBlock?: boolean;
-  /** The name of the component that a remark is about. The default is the first of `hosts`. */
+  /**
+   * The name of the component that the finding is about, if `isRemark` is set. The default is the name of the
+   * first of `hosts`.
+   */
   readonly subject?: string;
   /** True if the gap cannot change the verdict, and is only listed as a finding of the kind "noted". */
   readonly isRemark?: boolean;
@@ -236,10 +274,13 @@ export interface SiteGap extends GapComponents {
   readonly harm?: WhatIfFinding;
 }
 
-/** A static pod that is not ready. A failed `domain` takes its place in the model. */
+/**
+ * A static pod that is not ready. The model represents it as the failure domain `domain`, which is down from
+ * the start.
+ */
 export interface BrokenStaticPod {
   readonly domain: number;
-  /** A complete sentence. */
+  /** A complete sentence that describes the broken pod. The answer lists it under `already`. */
   readonly text: string;
 }
 
@@ -248,9 +289,15 @@ export interface LiveSite {
   readonly model: Model;
   readonly targets: readonly SiteTarget[];
   readonly hosts: readonly SiteHost[];
-  /** The entry is undefined for an instance that the model assumes and the exports lack, such as vCenter. */
+  /**
+   * The exported facts about each instance, by its index in the model. An entry is undefined if the model
+   * assumes an instance that the exports lack, such as vCenter.
+   */
   readonly instances: readonly (SiteInstance | undefined)[];
-  /** The real names of the services whose interruption counts. */
+  /**
+   * The real name of each service whose interruption affects the verdict, keyed by the service's index in the
+   * model.
+   */
   readonly services: ReadonlyMap<number, string>;
   readonly gaps: readonly SiteGap[];
   readonly clusters: readonly SiteClusterFacts[];
@@ -263,5 +310,5 @@ export interface LiveSite {
   readonly isDrainPlanned?: boolean;
 }
 
-/** The name of a resource that every pod requests once. A node's capacity for it is its limit on pods. */
+/** The name of the resource that models a node's pod limit. Every pod requests one unit of it. */
 export const POD_SLOT = "pods";

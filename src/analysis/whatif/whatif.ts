@@ -17,7 +17,7 @@ import type { LiveSite } from "./site.ts";
 export const VERDICT_SEVERITY: Readonly<Record<WhatIfVerdict, number>> = { safe: 0, unknown: 1, unsafe: 2 };
 
 export interface AnswerOptions extends WhatIfAcceptance {
-  /** Makes a verdict unknown if a check lacks its input. */
+  /** If true, the verdict is unknown when the exports lack the input data of a check. */
   readonly strict?: boolean;
   readonly onProgress?: OnProgress;
 }
@@ -40,7 +40,10 @@ export function answerQuestion(
   };
 }
 
-/** Drains, fails and reboots each node, host and location in turn. */
+/**
+ * Returns a table with the answers for a drain, a failure and a reboot of each node, host and location, worst
+ * rows first.
+ */
 export function answerTable(site: LiveSite, options: AnswerOptions = {}): WhatIfTable {
   const targets = site.targets.filter(({ hosts }) => hosts.length > 0);
   const questions = targets.flatMap((target) => [
@@ -64,7 +67,7 @@ export function answerTable(site: LiveSite, options: AnswerOptions = {}): WhatIf
   return { rows: rows.sort(worstFirst), ...contextOf(site, questions, outcomes, acceptance.warnings) };
 }
 
-/** Orders rows by their verdicts, and then by their numbers of unsafe findings. */
+/** Orders rows worst first: by their verdicts, and then by their numbers of unsafe findings. */
 function worstFirst(a: Required<TableRow>, b: Required<TableRow>): number {
   const unsafeCount = ({ findings }: WhatIfAnswer): number => findings.filter(isUnsafe).length;
   return (
@@ -76,7 +79,10 @@ function worstFirst(a: Required<TableRow>, b: Required<TableRow>): number {
   );
 }
 
-/** Returns the answer to one question, without its context. */
+/**
+ * Builds the answer to one question from its outcome. The fields `already`, `checks` and `limits` are left
+ * empty; `contextOf` supplies them.
+ */
 export function answerOf(
   site: LiveSite,
   question: WhatIfQuestion,
@@ -100,7 +106,10 @@ export function answerOf(
   };
 }
 
-/** Returns the fields `safe_with` and `next_steps`, as far as they apply. */
+/**
+ * Returns `safe_with` if further options would make all `questions` safe. Otherwise returns `next_steps`, if
+ * there are any.
+ */
 export function suggestionsFor(
   site: LiveSite,
   questions: readonly WhatIfQuestion[],

@@ -1,6 +1,7 @@
 /**
- * Declares a table of checks. A check is one of the vendor's reasons to refuse a live migration, a restart or
- * maintenance mode. `whatif` reports for each check whether it passed, failed or lacked its input.
+ * The types for a platform's table of checks. A check is one of the vendor's reasons to refuse a live
+ * migration, a restart or maintenance mode. `whatif` reports for each check whether it passed, failed or
+ * lacked its input data.
  */
 
 /**
@@ -12,21 +13,24 @@
  */
 export type CheckTreatment = "obeyed" | "momentary" | "gaps" | { readonly gap: string };
 
-/** Marks a check that only `whatif` applies. The import lists the affected VMs in a gap of this name. */
+/**
+ * The treatment of a check that only `whatif` applies. The import lists the affected VMs under the gap
+ * "unsimulated-checks".
+ */
 export const UNSIMULATED: CheckTreatment = { gap: "unsimulated-checks" };
 
 export interface CheckDefinition {
   /** What the check is about, as a short noun phrase such as "CD drives". */
   readonly topic: string;
-  /** What must be true, as a sentence. */
+  /** The condition that must hold for the check to pass, as a sentence. */
   readonly requires: string;
   /** The sheet, column or command that supplies the input. It is short, because a footer lists several. */
   readonly input: string;
   /** The vendor's name for the refusal, or where the vendor describes it. */
   readonly source: string;
-  /** How a yearly simulation treats the check. Every check of a hypervisor has this field. */
+  /** How the yearly simulation treats the check. It is set for every check of a hypervisor platform. */
   readonly simulation?: CheckTreatment;
-  /** True if the check cannot change the outcome of a failure. */
+  /** True if the check applies only to drains, and cannot change the outcome of a failure. */
   readonly isDrainOnly?: boolean;
 }
 

@@ -24,5 +24,5 @@ export const CHECK_TABLES: Readonly<Record<string, CheckTable>> = TABLES;
 
 type NamesIn<Table> = Table extends { checks: infer Checks } ? keyof Checks : never;
 
-/** The name of a check. Platforms use the same name for checks on the same matter. */
+/** The name of a check on any platform. Equivalent checks have the same name on all platforms. */
 export type CheckName = NamesIn<(typeof TABLES)[keyof typeof TABLES]>;

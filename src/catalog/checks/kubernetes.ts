@@ -1,4 +1,6 @@
-/** The checks of a Kubernetes node. Sources are components and admission plugins of Kubernetes 1.34. */
+/**
+ * The checks of a Kubernetes node. Each `source` names a component or admission plugin of Kubernetes 1.34.
+ */
 import type { CheckTable } from "./definition.ts";
 
 const POLICIES = "kubectl get quota,limits";

@@ -102,7 +102,10 @@ export const softwareDefault: FieldData = {
   },
 };
 
-/** Replaces the rollback time of a change that updates only Deployments. */
+/**
+ * The default time to roll back a bad change that updates only Deployments. It replaces the repair time from
+ * the field data.
+ */
 export const DEPLOYMENT_ROLLBACK = assumed(
   { median: "10m", p95: "1h" },
   "software-default: a responder finds the bad release of a Deployment, and runs kubectl rollout undo",

@@ -9,7 +9,9 @@ export const RKE2_TIMEOUTS: DefaultTree = {
   "heartbeat-interval": sourced("500ms", `${K3S}: HeartbeatInterval 500`),
 };
 
-/** The default for the stacked etcd topology, in which each API server uses its local etcd member. */
+/**
+ * The default that enables the stacked etcd topology, in which each API server uses its local etcd member.
+ */
 export const STACKED_ETCD: DefaultTree = {
   stacked: sourced(
     true,

@@ -15,7 +15,10 @@ import { vsphere } from "./vsphere.ts";
 
 export type { Choice, Choices, Options, Platform } from "./platform.ts";
 
-/** The platforms whose instances are machines. A scenario can move between them by changing one key. */
+/**
+ * The platforms whose instances are VMs or physical machines rather than pods. A scenario can switch between
+ * them by changing one key.
+ */
 export const PLATFORMS: readonly Platform[] = [
   vsphere,
   openstack,

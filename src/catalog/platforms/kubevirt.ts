@@ -114,12 +114,16 @@ const OVERHEAD =
   "kubevirt 1.9, pkg/hypervisor/kvm/hypervisorbackend.go: 260 MiB and 8 MiB per vCPU, and 35 MB for the container guest-console-log";
 const CONSOLE_MIB = 35e6 / 2 ** 20;
 
-/** The share of a VM's memory request that KubeVirt adds for page tables. A VM need not state a request. */
+/**
+ * The page-table overhead that KubeVirt adds to a VM's pod, as a fraction of the VM's memory request. It
+ * applies only if the VM has such a request.
+ */
 export const PAGE_TABLE_SHARE = 1 / 512;
 
 /**
- * Returns the memory overhead of a VM's pod, with the hypervisor's part multiplied by `ratio`. `source`
- * explains that factor. `hasRequest` says whether the platform gives each VM a memory request.
+ * Returns the placement defaults for the memory overhead of a VM's pod. `ratio` scales the hypervisor's
+ * overhead, and `source` is the citation for that factor. `hasRequest` is true if the platform gives each VM
+ * a memory request.
  */
 export const memoryOverhead = (ratio: number, source: string, hasRequest = false): Policies["placement"] => ({
   overhead: sourced(`${ratio && (260 * ratio + CONSOLE_MIB).toFixed(1)}MiB`, source),
@@ -207,8 +211,9 @@ export const NO_RESTART = noRecovery(
 );
 
 /**
- * The delays that follow the deletion of a Node: those of the pod garbage collector (pkg/controller/podgc),
- * with its quarantine of 40 s, and of the attach-detach controller.
+ * The recovery delays after a Node object is deleted. `podRemoval` is the delay of the pod garbage collector
+ * (pkg/controller/podgc), including its 40 s quarantine. `forcedDetach` is the delay of the attach-detach
+ * controller.
  */
 const NODE_DELETION = { preparation: "0s", podRemoval: "40s..80s", forcedDetach: "6m" };
 

@@ -73,8 +73,8 @@ export const openshift: Platform = {
     },
   },
   options: {
-    // The migration defaults of 4.20 are KubeVirt's. HyperConverged 1.19 changes them to 20 s per GiB and one
-    // migration per node.
+    // OpenShift 4.20 uses KubeVirt's migration defaults. HyperConverged 1.19 changes them to 20 s per GiB and
+    // one migration per node.
     ...kubevirt.options,
     maxPods: maxPods(sourced(250, "OpenShift docs, managing the maximum number of pods per node")),
     "node-monitor-grace-period": {

@@ -36,8 +36,8 @@ const WATCHER = "watcher/decision_engine/strategy/strategies";
 const UNFENCED = { fencingNeedsPower: false, fencing: "0s", whenSilent: "evacuate", minHealthy: "0%" };
 
 const RECOVERY: Choices = {
-  // This is the default because OpenStack does not evacuate a failed host by itself, and real operators would
-  // not wait a day for its repair.
+  // Manual evacuation is the default, because OpenStack does not evacuate a failed host by itself, and real
+  // operators would not wait a day for its repair.
   people: {
     ...RECOVERY_BY_RESPONDERS,
     does: "Responders are paged and evacuate the instances of a failed host.",

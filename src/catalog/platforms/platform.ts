@@ -87,7 +87,10 @@ export interface Choice extends Policies {
   readonly settings?: Options;
 }
 
-/** The available choices, keyed by their names in a scenario. The first is the default. */
+/**
+ * The available recovery or rebalancing methods, keyed by their names in a scenario. The first is the
+ * default.
+ */
 export type Choices = Readonly<Record<string, Choice>>;
 
 /**
@@ -121,7 +124,7 @@ export interface PlatformDatastore extends Pick<Policies, "store" | "recovery"> 
    * Set if the quorum is formed by separate monitors, as in Ceph, rather than by the replicas of each volume.
    */
   readonly hasMonitors?: true;
-  /** Set if replication can be asynchronous. */
+  /** Set if the datastore supports asynchronous replication. */
   readonly mayLag?: true;
 }
 
@@ -171,7 +174,10 @@ export interface Platform {
    */
   readonly onSlowNetwork?: Policies;
   readonly recovery: Choices;
-  /** The method `people` of a single instance group, if it differs from that of a whole cluster. */
+  /**
+   * The manual recovery method (`people`) to use when a single instance group selects it. By default, the
+   * group uses the cluster's `recovery.people`.
+   */
   readonly manualGroupRecovery?: Choice;
   readonly rebalancing: Choices;
   readonly storage: Readonly<Record<string, PlatformDatastore>>;

@@ -16,7 +16,10 @@ export const LIBVIRT_MIGRATION: Policies["migration"] = {
   ),
 };
 
-/** Returns a timeout of `seconds` per GiB. For Nova and KubeVirt, 0 turns the timeout off. */
+/**
+ * Formats a migration timeout of `seconds` per GiB in scenario syntax. A value of 0 becomes "never", because
+ * it turns the timeout off in Nova and KubeVirt.
+ */
 export function timeoutPerGib(seconds: number): string {
   return seconds === 0 ? "never" : `${seconds}s/GiB`;
 }

@@ -39,8 +39,8 @@ export async function candidatesFor(program: Command, line: readonly string[]): 
 }
 
 /**
- * Returns what the next word after `words` is: the value of `option` if that is set, and otherwise the
- * positional argument with the index `position`.
+ * Determines the role of the word that follows `words`. It is the value of the returned `option`, or, if that
+ * is undefined, the positional argument at index `position`.
  */
 function nextSlot(words: readonly string[], command: Command): { option?: Option; position: number } {
   let option: Option | undefined;
@@ -114,8 +114,8 @@ async function valuesOf(
 }
 
 /**
- * Returns the keys in the top-level `section` of the scenario that the command-line arguments `given` name,
- * as a file or a results folder. Keys that would need shell quoting are omitted.
+ * Returns the keys in a scenario's top-level `section`. The command-line arguments in `given` identify the
+ * scenario, as a file or a results folder. Keys that would need shell quoting are omitted.
  */
 async function namesIn(section: string, given: readonly string[]): Promise<CompletionCandidate[]> {
   const isFile = (path: string) => existsSync(path) && statSync(path).isFile();

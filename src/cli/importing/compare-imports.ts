@@ -65,8 +65,8 @@ export async function compareImports(
   return {
     changes: changes.map(({ text }) => text),
     differences,
-    // Earlier releases did not record the hosts that VMs run on, so a difference in those alone does not mean
-    // that the site has changed.
+    // An estate from an earlier release does not record which host each VM runs on. If that information is
+    // the only difference, the site has not changed, so report no failures.
     failures: areOnlyLocations(changes, before.model, now.model)
       ? []
       : [...lost, ...newSinglePointMessages(before.model, now.model, exempt), ...losses],

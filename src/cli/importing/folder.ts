@@ -35,7 +35,8 @@ export class ImportFolder {
 
   /**
    * Reads the scenario file `out` and the imported inventory (estate.yaml) next to it, if they exist. Throws
-   * a UsageError if either does not belong to an import.
+   * a UsageError if `out` is not a valid name or does not include the estate, or if the import would
+   * overwrite a file that it did not write.
    */
   constructor(out: string) {
     if (!/\.ya?ml$/.test(out) || basename(out).toLowerCase() === ESTATE_FILE)

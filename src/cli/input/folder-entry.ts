@@ -13,7 +13,7 @@ const SCENARIO_KEY_LINE = new RegExp(`^\uFEFF?["']?(${SCENARIO_KEYS.join("|")})[
 
 export interface YamlFileKind {
   readonly isScenario: boolean;
-  /** The file that this one includes, as it is written there. */
+  /** The path in the file's `include` key, exactly as written. */
   readonly include?: string;
 }
 

@@ -38,7 +38,8 @@ function isFolder(path: string): boolean {
 }
 
 /**
- * Returns the files of `folder`, each ending in a line break. They must all be JSON or share a CSV header.
+ * Reads the files in `folder` as the pages of one log, and appends a line break to each. Throws a UsageError
+ * unless all are JSON or all have the same CSV header.
  */
 async function pagesIn(folder: string): Promise<LogFile[]> {
   const { readInputFile, TABLE_MAX } = await import("../../scenario/input-files.ts");

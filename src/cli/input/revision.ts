@@ -28,9 +28,9 @@ interface RevisionTree {
 }
 
 /**
- * Returns the scenario as it was at `revision` in `old`, which is absent if the scenario is new. `isAhead` is
- * true if `revision` has commits that HEAD lacks. Throws a UsageError if there is no such revision, and a
- * ScenarioError if the old version is invalid.
+ * Loads the scenario as it was at `revision`. In the result, `old` is that version and is absent if the
+ * scenario is new, and `isAhead` is true if `revision` has commits that HEAD lacks. Throws a UsageError if
+ * there is no such revision, and a ScenarioError if the old version is invalid.
  */
 export function scenarioAtRevision(
   revision: string,

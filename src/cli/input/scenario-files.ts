@@ -13,7 +13,7 @@ import { shellWord } from "../../text/shell-word.ts";
 import { UsageError } from "../../usage-error.ts";
 import { printNote } from "../running/print-error.ts";
 
-/** The reasons for skipping an entry of a folder, each with its wording in the note. */
+/** The reasons for skipping an entry of a folder, each with the text that is printed for it. */
 const SKIP_REASONS = {
   included: "included by another scenario; name it to use it as well",
   not_a_scenario: "not a scenario",
@@ -81,8 +81,8 @@ async function entriesOf(folder: string): Promise<FolderEntry[]> {
     return isScenario ? { path } : { path, reason: "not_a_scenario" };
   });
   const classified = entries.map((entry): FolderEntry => {
-    // A file that itself includes another is never skipped as a fragment. If the includes form a cycle,
-    // loading it then reports the error.
+    // Skip a file that another scenario includes, but only if it includes no file itself. Files whose
+    // includes form a cycle are thus loaded, which reports the error.
     const isFragment =
       included.has(identityOf(entry.path)) && kindOfYamlFile(entry.path).include === undefined;
     return isFragment ? { ...entry, reason: "included" } : entry;

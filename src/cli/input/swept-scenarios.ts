@@ -1,4 +1,4 @@
-/** Reads the files, or the variants of one file, that `quorate sweep` is given. */
+/** Reads the scenarios for `quorate sweep`: one from each file, or several variants of a single file. */
 import { BASELINE } from "../../analysis/sweep/scenarios.ts";
 import { UsageError } from "../../usage-error.ts";
 import { checkNames, type ReadScenario, readScenarios } from "./scenarios.ts";
@@ -26,7 +26,8 @@ export async function readSweptScenarios(
     for (const variant of names) {
       const { model, variants: own } = baselines[i];
       const isBaseline = !own.includes(variant) && [BASELINE, model.name].includes(variant);
-      // With several files, the variant is the same in each, so the name of the file tells the designs apart.
+      // With several files, every design uses the same variant, so each is named after its file's scenario
+      // instead.
       const name = files.length > 1 ? model.name : variant;
       const changes = files.length * names.length > 1 ? { ...overrides, name } : overrides;
       read.push(...(await readScenarios([file], changes, { variant: isBaseline ? undefined : variant })));

@@ -187,9 +187,9 @@ export function withWorkOptions(command: Command): Command {
 }
 
 /**
- * Throws a UsageError if two options conflict, or if `--max-replications` is given without a precision. A
- * scenario file in the 0.1.0 format can supply that precision itself, so `groups` passes the compiled
- * scenarios, grouped by the run options that they share.
+ * Throws a UsageError if both `--replications` and `--precision` are given, or if `--max-replications` is
+ * given without a precision. A scenario in the 0.1.0 format can supply the precision itself. For that case,
+ * `groups` holds the compiled scenarios, grouped by the run options that they share.
  */
 export function checkRunOptions(options: SizeArguments, groups: readonly (readonly Model[])[] = []): void {
   const { replications, precision, maxReplications } = options;
@@ -224,7 +224,10 @@ export function runOptionsOf(
   };
 }
 
-/** Returns the goal of `--precision`, or undefined without that option. */
+/**
+ * Returns the precision goal that `--precision` and `--max-replications` specify, or undefined if
+ * `--precision` is not given.
+ */
 export function precisionGoalOf({
   precision,
   maxReplications: maximum = DEFAULT_PRECISION_GOAL.maximum,

@@ -1,4 +1,7 @@
-/** Parsers for the values of command-line options. Each throws a one-line message that commander prints. */
+/**
+ * Parsers for the values of command-line options. For an invalid value, each throws an error with a one-line
+ * message, which the `commander` library prints.
+ */
 import { InvalidArgumentError } from "commander";
 import type { Shard } from "../../runner/checkpoints/job.ts";
 import { POINTS_MAX } from "../../runner/checkpoints/limits.ts";

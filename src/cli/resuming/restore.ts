@@ -16,8 +16,8 @@ export interface RestoredCommand {
   readonly options: RunArguments;
   readonly parsed: readonly Resolved[];
   /**
-   * Compiles the scenarios on demand. A sweep never calls this, because only its designs must be valid, not
-   * its base scenarios.
+   * Compiles the scenarios on demand. A sweep never calls this, because its base scenarios may be invalid as
+   * long as its designs are valid.
    */
   readonly compiled: () => Promise<ReadScenario[]>;
   readonly gate: GateRequest | undefined;
@@ -25,7 +25,7 @@ export interface RestoredCommand {
 
 /**
  * Rebuilds the options and scenarios of the command that `request` records. If `given` has `--replications`
- * or `--precision`, it replaces the original setting of either option.
+ * or `--precision`, that option replaces the stored run size.
  */
 export function restore(folder: string, request: Request, given: ResumeArguments): RestoredCommand {
   const { seed, method, confidence, migrations, replications: size, scenarios } = request;

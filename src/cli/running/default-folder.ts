@@ -56,7 +56,7 @@ export function makeDefaultFolder(folder: string): void {
     );
 }
 
-/** Creates the marker file `mark` with the content `source`, unless it already exists. */
+/** Creates the marker file at the path `mark` with the text `source`, unless the file already exists. */
 function claim(mark: string, source: string): void {
   try {
     writeFileSync(mark, source, { flag: "wx" });

@@ -20,7 +20,8 @@ import { escapeUnsafeCharacters } from "../../text/visible.ts";
 /** The minimum time between two redraws of the progress line, in milliseconds. */
 const REPAINT_MS = 100;
 /**
- * The minimum time between two updates of the running estimate, which is costly to compute, in milliseconds.
+ * The minimum time between two updates of the running estimate, in milliseconds. The estimate is costly to
+ * compute.
  */
 const POLL_MS = 1000;
 /**

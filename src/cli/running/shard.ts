@@ -37,7 +37,10 @@ export async function executeShard(
   process.exitCode = isComplete ? 0 : interrupt.exitCode;
 }
 
-/** Returns the number of replications that the shards divide. Throws a UsageError if it is not fixed. */
+/**
+ * Returns the total number of replications to divide among the shards. Throws a UsageError if the run has no
+ * fixed number of replications.
+ */
 export function shardedReplications({ replications }: Pick<RunnerOptions, "replications">): number {
   if (typeof replications === "number") return replications;
   throw new UsageError(

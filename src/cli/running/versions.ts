@@ -1,4 +1,7 @@
-/** Compares two versions of a scenario, for the drift check of `import` and the gate of `compare`. */
+/**
+ * Simulates two versions of a scenario, so that `import` can compare an inventory with the previous one, and
+ * `compare --against` a scenario with a Git revision.
+ */
 import {
   type CompareOutcome,
   type ComparisonSetup,

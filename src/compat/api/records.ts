@@ -7,8 +7,8 @@ import type { ServiceAccumulator } from "../../metrics/accumulators/service-accu
 const RECORDS = new WeakMap<object, ServiceAccumulator>();
 
 /**
- * Links a service's result, `service`, to the accumulated raw data from which it was estimated, `record`, so
- * that `rawDataOf` can find the data later. Returns `service`.
+ * Links the result `service` to `record`, the raw data from which it was estimated, so that `rawDataOf` can
+ * find the data later. Returns `service`.
  */
 export function attachRawData<Service extends object>(record: ServiceAccumulator, service: Service): Service {
   RECORDS.set(service, record);
@@ -23,7 +23,7 @@ export function rawDataOf(service: object): ServiceAccumulator {
 }
 
 /**
- * Lets the raw simulation data behind the per-service results `services` be garbage-collected. That data is
+ * Unlinks the raw data from each result in `services`, so that it can be garbage-collected. The data is
  * large, and a program may keep many results.
  */
 export function releaseRecords(services: readonly object[]): void {

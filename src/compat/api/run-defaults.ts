@@ -38,8 +38,9 @@ export function statesPrecision(models: readonly Settings[]): boolean {
 }
 
 /**
- * Adapts the precision `goal` to a scenario in the 0.1.0 format, where it applies to the services with an
- * SLO, or to all services if none has one.
+ * Adapts the precision `goal` to a scenario in the 0.1.0 format. `PRECISION_FROM_SCENARIO` selects each
+ * service's own target. Any other non-default goal applies to the services with an SLO, or to all services if
+ * none has one.
  */
 export function legacyGoal(goal: PrecisionGoal, { legacy, services }: Model): PrecisionGoal {
   if (legacy === undefined || isDefaultGoal(goal)) return goal;

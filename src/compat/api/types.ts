@@ -24,8 +24,8 @@ export interface ServiceResult extends CurrentService, LegacyServiceFields {
 }
 
 /**
- * A service's metric in the scenario `variant` minus the same metric in the scenario `than`: a row of
- * differences.arrow.
+ * A row of differences.arrow: the value of a service's metric in the scenario `variant`, minus its value in
+ * the baseline `than`.
  */
 export type Difference = DifferenceRow & LegacyDifferenceFields;
 
@@ -120,7 +120,7 @@ export interface LegacyDifferenceFields {
   readonly value: Interval;
   /** @deprecated Use `variance_saved`. */
   readonly varianceSaved: number;
-  /** @deprecated Use `replications_needed`, which is NaN where this is undefined. */
+  /** @deprecated Use `replications_needed`, which is NaN whenever this field is undefined. */
   readonly replicationsNeeded: number | undefined;
   /**
    * @deprecated There is no replacement. This is the number of replications in which the variants differ,

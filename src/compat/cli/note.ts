@@ -1,4 +1,4 @@
-/** The notice that a command prints for the scenario files that it reads in the 0.1.0 format. */
+/** Prints a notice when a command reads scenario files in the 0.1.0 format. */
 import { resolve } from "node:path";
 import { onScenarioText } from "../../scenario/input-files.ts";
 import { parseRaw } from "../../scenario/load/load.ts";

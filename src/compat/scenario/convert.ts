@@ -13,7 +13,7 @@ import { overridesBetween } from "./variants.ts";
 
 /** The functions of the scenario loader and compiler that `quorate convert` needs. */
 export interface Language {
-  /** The scenario name that the current format derives from the file name. */
+  /** The scenario's name in the current format, which is derived from the file name. */
   readonly ownName: string;
   /**
    * Compiles a file in the 0.1.0 format, with random failures enabled even if the file disables them. Throws
@@ -79,8 +79,8 @@ function converted(
 ): Converted {
   const { written, settings, expansion, recordings } = legacy;
   const scenario = translate(written, { base, recordings });
-  // Drop the setting `only: script`, which disables random failures, because comparing the original and
-  // converted models must cover those too.
+  // Drop `only: script`, which disables random failures, so that the comparison of the original and converted
+  // models covers random failures too.
   const whole = language.modelOf({ ...scenario, only: undefined });
   const comparable =
     whole ??

@@ -48,9 +48,9 @@ export function storesOf<T extends object>(
 }
 
 /**
- * Returns the 0.1.0 defaults of a rebalancing strategy that is not the platform's native one. The current
- * catalog has no defaults for such a strategy. Without these values, the strategy would never move an
- * instance.
+ * Returns the 0.1.0 default settings of a rebalancing strategy on a platform where it is not the native
+ * strategy. The current catalog has no defaults for that case, and without them the strategy would never move
+ * an instance.
  */
 export function strategyDefaults(
   platform: string,

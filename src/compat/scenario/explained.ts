@@ -31,10 +31,10 @@ const FAMILIES = [
 ];
 
 /**
- * Returns the value in effect for each key of a scenario in the 0.1.0 format. `translated` holds the values
- * that were converted to the current format. This function adds those that skip conversion and are applied
- * directly to the compiled model. They are listed under their 0.1.0 paths, except that cluster policies go
- * under `clusters.NAME.policies`.
+ * Returns the effective value of each key of a 0.1.0 scenario. It extends `translated`, the values translated
+ * to the current format, with the settings that are applied directly to the compiled model. The added
+ * settings are listed under their 0.1.0 paths, except that cluster policies go under
+ * `clusters.NAME.policies`.
  */
 export function effectiveValues(
   legacy: Legacy,
@@ -115,7 +115,7 @@ function isPlaceholder([section, , key, , inside]: readonly string[]): boolean {
 
 /**
  * Returns the scenario paths, such as `recovery.ha.isolation`, of the platform options that control any of
- * the engine parameters in `set`.
+ * the engine's policy settings listed in `set`.
  */
 function optionsFor(
   cluster: Scenario["clusters"][string],

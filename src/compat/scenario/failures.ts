@@ -22,8 +22,8 @@ export function timeOf(value: unknown): unknown {
 
 /**
  * Removes the duplicate parameters from a lognormal distribution pasted from `quorate fit --json`, which
- * prints them both at the top level and under the key `lognormal`. It keeps those under `lognormal`, which is
- * the 0.1.0 form.
+ * prints them both at the top level and under the key `lognormal`. Only the key `lognormal` is kept, because
+ * that is the 0.1.0 form.
  */
 export function withoutRepetition(distribution: OldYamlMap): OldYamlMap {
   const { lognormal, ...parameters } = distribution;
@@ -128,7 +128,10 @@ export function failuresOf(failures: unknown, owner: FailureOwner): unknown {
   return { from: "none", scripted: { lifetime: "never", repair: "never", effect: owner.effect } };
 }
 
-/** Returns whether any of `failures` has a rate that varies by year, so the component's age matters. */
+/**
+ * Returns whether the component's age matters, which it does if any of its `failures` lists more than one
+ * annual failure rate under `ageing.afr`.
+ */
 export function dependOnAge(failures: unknown): boolean {
   return Object.values(mapOf(failures)).some(
     (failure) => [mapOf(mapOf(failure).ageing).afr].flat().length > 1,

@@ -13,10 +13,7 @@ import { compact, entriesOf, mapOf, type OldYamlMap } from "./old.ts";
 export interface Expansion {
   readonly expanded: OldYamlMap;
   readonly errors: readonly Diagnostic[];
-  /**
-   * Maps a key path in the scenario with its hosted control planes expanded (`expanded`) to the path in the
-   * user's file that produced that key.
-   */
+  /** Maps a key path in `expanded` to the path in the user's file from which that key was generated. */
   readonly writtenAt: (path: KeyPath) => KeyPath;
   /**
    * Returns whether a scenario path belongs to a hosted control plane tenant other than the first. Those

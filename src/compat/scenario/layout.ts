@@ -13,7 +13,7 @@ import {
 
 const WIDTH = 110;
 
-/** Maps each 0.1.0 scenario key that has moved to the section that holds it in the current format. */
+/** For each 0.1.0 key that has moved, the current section that receives the comments written on that key. */
 const MOVED: Readonly<Record<string, string>> = {
   crews: "people",
   quorums: "services",

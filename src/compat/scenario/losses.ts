@@ -20,9 +20,9 @@ import type { OldScenario } from "./grammar/scenario.ts";
 import { hostGroupsOf, mapOf } from "./old.ts";
 
 /**
- * One check that a conversion preserved a setting: the setting's path, and a function that extracts the part
- * of a model that the setting affects. The function is applied to the original and the converted model, whose
- * components have the same indexes.
+ * A setting to compare before and after conversion: its key path, and a function that extracts the setting's
+ * effect from a compiled model. Components have the same indexes in the original and converted models, so the
+ * function works on both.
  */
 type Aspect = readonly [path: KeyPath, of: (model: Model) => unknown];
 
@@ -76,8 +76,8 @@ function needsOf({ domains }: Model, direct: readonly Requirement[]): string[] {
 }
 
 /**
- * Returns the consequences of one failure mode of one component (`process`): which component fails, with what
- * effect, and how it is repaired.
+ * Returns what to compare for the failure mode with index `process`: which component fails, with what effect,
+ * and how it is repaired.
  */
 function impactOf({ processes }: Model, process: number): unknown {
   const { owner, subject, repair, crew, effect = "down", slow, diskLoss } = processes[process];
@@ -91,9 +91,9 @@ function agesOf({ processes }: Model, owner: string, subject: number): number[] 
 }
 
 /**
- * Returns checks that conversion from the 0.1.0 format preserved two settings of a component's failure modes.
- * `ageing` makes the failure rate depend on age, and `diskLoss` is the probability that a failure destroys
- * disks. Modes that occur only when another event triggers them are not compared.
+ * Returns the comparisons for two settings of a component's failure modes: `ageing`, which makes the failure
+ * rate depend on age, and `diskLoss`, the probability that a failure destroys disks. Modes that occur only
+ * when another event triggers them are not compared.
  */
 function failureAspects(path: KeyPath, owner: string, failures: object = {}): Aspect[] {
   return Object.keys(failures).flatMap((name): Aspect[] => {

@@ -1,6 +1,6 @@
 /**
- * Translates component references from the 0.1.0 scenario format, where each states its kind, to the current
- * format, where an ambiguous name must be qualified.
+ * Translates component references from the 0.1.0 scenario format to the current one. A 0.1.0 reference states
+ * the kind of component. A current reference is just a name, which must be qualified if it is ambiguous.
  */
 import { entriesOf, mapOf, type OldYamlMap } from "./old.ts";
 
@@ -25,9 +25,9 @@ export class NameTranslator {
   }
 
   /**
-   * Translates the 0.1.0 name of an instance group to the name that refers to it in the current scenario
-   * format. `isCounted` is true if the name follows a count, as in `2 of web`, where it cannot be mistaken
-   * for a service of the same name.
+   * Translates a 0.1.0 reference to an instance group into the bare group name, or into `cluster/group` if
+   * the bare name is ambiguous. `isCounted` is true if the name follows a count, as in `2 of web`, where it
+   * cannot be mistaken for a service of the same name.
    */
   instances(name: string, isCounted: boolean): string {
     const short = name.slice(name.indexOf("/") + 1);

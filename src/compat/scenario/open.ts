@@ -20,9 +20,8 @@ import { type RecordedOutages, type ReferencedFileReader, readTrace, withObserva
 import { translate } from "./translate.ts";
 
 /**
- * A loaded scenario in the 0.1.0 format. In that format, `hostedControlPlanes` is shorthand for a set of
- * instance groups, placement rules, quorums and services. Paths to settings, such as `services.NAME`, refer
- * to the scenario after that shorthand has been expanded.
+ * A loaded scenario in the 0.1.0 format. Its key paths, such as `services.NAME`, refer to the scenario after
+ * `hostedControlPlanes` has been expanded into instance groups, placement rules, quorums and services.
  */
 export interface Legacy {
   /**
@@ -34,8 +33,8 @@ export interface Legacy {
   readonly settings: OldScenario;
   readonly applied: readonly KeyPath[];
   /**
-   * The errors for those keys of the 0.1.0 file that can no longer be simulated. Empty unless the file is
-   * loaded to convert it to the current format.
+   * The errors for 0.1.0 settings that are no longer simulated. The list is empty unless the file was loaded
+   * for `quorate convert`, which tolerates such settings.
    */
   readonly refused: readonly Diagnostic[];
   /**
@@ -51,7 +50,7 @@ export interface Legacy {
   readonly translation: RawMap;
 }
 
-/** A loaded 0.1.0 scenario, with the means to locate its settings in the file. */
+/** A loaded 0.1.0 scenario, and the `Source` that finds the position of each setting in its file. */
 export interface OpenedLegacyScenario {
   readonly legacy: Legacy;
   /** Maps paths in the current-format translation to positions in the 0.1.0 file. */

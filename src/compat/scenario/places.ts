@@ -9,9 +9,9 @@ import { dependOnAge, effectOf, type FailureOwner, failuresOf, timeOf } from "./
 import { compact, entriesOf, mapOf, type OldYamlMap, oneOrList } from "./old.ts";
 
 /**
- * Maps the domain types that were renamed after release 0.1.0 to their current names, such as `hall` to
- * `room`. For an unknown type, the table `OTHERWISE` gives the current type, based on the effect of losing
- * the domain.
+ * Maps the kinds of failure domain that were renamed after release 0.1.0 to their current names, such as
+ * `hall` to `room`. For an unknown kind, `OTHERWISE` chooses the current kind by the effect of losing the
+ * domain.
  */
 const KINDS: OldYamlMap = {
   region: "site",
@@ -122,9 +122,9 @@ export class DomainTranslator {
   }
 
   /**
-   * Translates a 0.1.0 `level`, the label that groups failure domains, into the kind of those domains, such
-   * as `rack`. If only one entry under `domains` has the level and other entries have the same kind, returns
-   * that entry's name instead, because the kind would also select the others.
+   * Translates a 0.1.0 `level`, the label that groups failure domains, into a name that selects those domains
+   * in the current format. That is normally their kind, such as `rack`. If only one entry under `domains` has
+   * the level and the kind would also select other entries, it is that entry's name.
    */
   called(level: unknown): unknown {
     const names = domainsOfLevel(this.#domains, level);

@@ -1,6 +1,6 @@
 /**
- * Finds the 0.1.0 settings that are unsupported only in combination with other settings. The grammar rejects
- * those that are unsupported on their own.
+ * Finds the 0.1.0 settings that are unsupported only in combination with other settings. A setting that is
+ * unsupported on its own is rejected by the grammar instead.
  */
 import type { Diagnostic } from "../../scenario/schema/config-node.ts";
 import { HOUR } from "../../text/units.ts";
@@ -37,8 +37,8 @@ export function refusalsOf({ clusters, script = [], randomFaults = true }: OldSc
 }
 
 /**
- * Returns a warning if the old key `demandStep`, the interval between changes of CPU demand, is above one
- * hour. A longer interval only traded accuracy for speed, and is now ignored.
+ * Returns a warning if the 0.1.0 key `demandStep`, the interval between changes of CPU demand, is above one
+ * hour. A longer interval is ignored, because in 0.1.0 it only traded accuracy for speed.
  */
 export function ignoredDemandStepWarnings({ demandStep = HOUR }: OldScenario): Diagnostic[] {
   const message = "demand now changes hourly, so this longer step is ignored; remove it";

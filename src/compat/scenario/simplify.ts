@@ -28,7 +28,8 @@ export function simplify(
     if (other === undefined) delete parent[key];
     else parent[key] = structuredClone(other);
     if (meaningOf(result) === wanted) return;
-    // Restore the value in its original position, because key order determines the order of components.
+    // The value is needed, so put it back. Keep its original position, because key order determines the order
+    // of components.
     for (const existing of Object.keys(parent)) delete parent[existing];
     Object.assign(parent, before);
     if (isMap(value)) for (const child of Object.keys(value)) tryReset(value as Tree, child, mapOf(other));

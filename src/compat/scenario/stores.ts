@@ -70,8 +70,8 @@ function replicatedOf(
   const witness = witnesses ?? (PLATFORMS[platform].hasPlainStores ? 0 : undefined);
   return {
     [kind]: compact({
-      // Omit the default number of copies, because the current format rejects an explicit number that exceeds
-      // the available hosts or domains.
+      // Omit `copies` if it equals the default, because the current format rejects an explicit number that
+      // exceeds the available hosts or domains.
       copies: copies === byDefault ? undefined : copies,
       witness: hasWitnesses ? witness : undefined,
       apart: over === undefined ? undefined : places.called(over),

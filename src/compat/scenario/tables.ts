@@ -11,7 +11,10 @@ import { isMap, type OldYamlMap } from "./old.ts";
 /** Returns the content of the file `name`, which the scenario refers to at `path`. */
 export type ReferencedFileReader = (name: string, path: KeyPath) => string;
 
-/** The outages of a trace, sorted by start. Times are in seconds from the beginning of the trace. */
+/**
+ * The outages of a trace (an outage log), sorted by start time, and the `length` of the period that it
+ * covers. Times are in seconds from the beginning of that period.
+ */
 export interface RecordedOutages {
   readonly length: number;
   readonly outages: readonly TraceOutage[];

@@ -20,8 +20,8 @@ interface TranslateOptions {
   readonly recordings?: ReadonlyMap<string, RecordedOutages>;
   /**
    * True if the translated scenario will be simulated, and false if it is for `quorate convert`. When true,
-   * failure domains keep their `level`, the label that groups them in a 0.1.0 file. The code in apply/ needs
-   * that label to set the effect of losing a domain.
+   * common causes keep referring to domains by their 0.1.0 `level`, and the effect and default grace period
+   * of losing a domain are not translated, because the code in apply/ sets them on the model.
    */
   readonly isForRun?: boolean;
 }
@@ -145,7 +145,7 @@ function changesOf(
 
 /**
  * Translates a bad patch (a defective host update) of a 0.1.0 scenario into a failure mode of the maintenance
- * rollout. The repair settings are copied from the host failure that the patch triggers.
+ * rollout. The repair settings are copied from the host failure mode that the patch triggers.
  */
 function badPatchOf(
   { failure, probability: chance, after, noticed, share }: OldYamlMap,

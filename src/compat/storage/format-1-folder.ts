@@ -1,4 +1,7 @@
-/** Result folders of format 1 (quorate 0.1.0), which have no list of checksums. */
+/**
+ * Recognizes result folders of storage format 1 (quorate 0.1.0), which have no SHA256SUMS file, and lists
+ * their files.
+ */
 import { join } from "node:path";
 import { z } from "zod";
 import { entryExists, textOfFile } from "../../storage/folder/entries.ts";
@@ -10,7 +13,10 @@ const RUN = z.object({
   variants: z.array(z.object({ folder: z.string().regex(/^[^./\\][^/\\]*$/) })).default([]),
 });
 
-/** Returns the file names that SHA256SUMS would list, or undefined if the folder is not of format 1. */
+/**
+ * Returns the names of the files in a result folder of format 1, which has no SHA256SUMS file to list them.
+ * Returns undefined for any other folder.
+ */
 export function filesOfFormat1(folder: string): string[] | undefined {
   const run = entryExists(join(folder, RUN_FILE)) ? parsed(textOfFile(join(folder, RUN_FILE))) : undefined;
   if (run === undefined) return undefined;

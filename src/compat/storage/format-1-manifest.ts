@@ -9,8 +9,8 @@ const PER_SERVICE_PRECISION = z.looseObject({
 });
 
 /**
- * Migrates a run.json of format 1 by setting its overall target precision to the strictest one that a service
- * asked for.
+ * Migrates a run.json from format 1 to format 2. If it has only per-service target precisions, the strictest
+ * becomes the overall target.
  */
 export function manifestFromFormat1(manifest: Readonly<Record<string, unknown>>): Record<string, unknown> {
   const { data: method } = PER_SERVICE_PRECISION.safeParse(manifest.method);

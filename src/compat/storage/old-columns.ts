@@ -28,7 +28,10 @@ export function withComponent<Row extends { readonly part: string }>(
   return { ...row, component: row.part };
 }
 
-/** Stores outage counts as integers, as release 0.1.0 did. This is exact only for plain Monte Carlo runs. */
+/**
+ * Returns `table` with its column `outages` stored as integers, as in release 0.1.0. Only the tables of
+ * replications and cut sets change. The counts are exact only for plain Monte Carlo runs.
+ */
 export function withWholeOutageCounts<T extends Table>(table: T): T {
   if (table.name !== REPLICATIONS.name && table.name !== CUT_SETS.name) return table;
   const columns = table.columns.map((column) =>

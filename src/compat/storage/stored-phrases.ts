@@ -19,7 +19,10 @@ const QUALIFIER_PHRASES: readonly (readonly [IntervalQualifier, ...phrases: stri
   ["unvarying", "all observations equal"],
 ];
 
-/** The phrase for a share that was the same in all replications. A share of 0 is not "unvarying". */
+/**
+ * The phrase in the column `method` for a share that was the same in all replications. It indicates the
+ * qualifier "unvarying", unless the share is 0.
+ */
 const CONSTANT_SHARE = "all alike: bound for a share";
 
 const RETURN_PERIOD = /; one as long comes (?:about once in ([\d,.]+)|less than once in 1 M) years/;

@@ -19,8 +19,8 @@ export const CONTRIBUTING = 0;
  */
 export const CRITICAL = 1;
 /**
- * The index of a component's total of direct downtime: service downtime that would not have occurred without
- * the component's failure, counted only until the component itself recovered.
+ * Selects a component's direct downtime in `AttributedTimes.total`. Direct downtime is the part of the
+ * critical downtime that passed before the component itself recovered.
  */
 export const DIRECT = 2;
 const TIMES = 3;
@@ -34,9 +34,9 @@ const WIDTH = TIMES + 1;
 /** Accumulates the seconds of each service's downtime that are attributed to each component. */
 export class AttributedTimes {
   /**
-   * The components that can be the root cause of a service's downtime. These are all components except the
-   * instances that have no failure mode, are not the target of a planned change, and do not appear in the
-   * fault injection script.
+   * The components that can be the root cause of a service's downtime. An instance is included only if it has
+   * a failure mode, is the target of a planned change, or appears in the fault injection script. All other
+   * components are included.
    */
   readonly parts: readonly number[];
   private readonly positionOf: Int32Array;

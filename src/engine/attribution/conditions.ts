@@ -60,8 +60,8 @@ export class DisplayConditions {
   private readonly reasons: Reasons;
   private readonly degradation: Degradation;
   /**
-   * A record of where each component last ran and which status it last showed. Comparing the record with the
-   * current state reveals what has changed.
+   * The display status and host that were last recorded for each component. Comparing them with the current
+   * state reveals what has changed.
    */
   private readonly recorded: Moment;
   /**
@@ -119,7 +119,10 @@ export class DisplayConditions {
     };
   }
 
-  /** Takes the initial state of a replication as the baseline for later changes. */
+  /**
+   * Records the initial status and host of every component in a replication, so that later changes are
+   * detected against them.
+   */
   begin(): void {
     const { conditions, hosts } = this.moment();
     this.recorded.conditions.set(conditions);

@@ -23,8 +23,8 @@ export class Counterfactual {
   private readonly terms: RequirementCache;
   private readonly partOf: (incident: number) => number;
   /**
-   * Caches the answers to queries of the form "would this component be up without that failure?". For each
-   * component, it holds the sequence number of the last query that answered yes.
+   * For each component, the sequence number of the last query (a call of `evaluate`) that found that it would
+   * be up. If that number equals `query`, the component need not be evaluated again.
    */
   private readonly upIn: Float64Array;
   /**
@@ -41,8 +41,8 @@ export class Counterfactual {
    */
   private readonly takenAsDown: Float64Array;
   /**
-   * True if the evaluation of what would be up without certain failures must be repeated, because it
-   * provisionally assumed that a component was down and later found it to be up.
+   * True if the current evaluation pass must be repeated, because it assumed that a component was down to
+   * break a dependency cycle and then found it to be up.
    */
   private wasWrong = false;
   /**
@@ -180,8 +180,8 @@ export class Counterfactual {
 
   /**
    * Returns whether `service` would have a primary if the excluded components had never failed. It would if
-   * one of them caused the loss of the primary, or if a down component that the failover waits for would be
-   * up.
+   * an excluded component caused the loss of the primary, or if the failover waits for a down component that
+   * would then be up.
    */
   private wouldHavePrimary(service: number): boolean {
     const { roles, up } = this.reasons;

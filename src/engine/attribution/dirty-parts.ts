@@ -6,9 +6,12 @@ export class DirtyParts {
   private readonly isDirty: Uint8Array;
   private count = 0;
   private isAllDirty = true;
-  /** The components that have changed since the oldest open mark (savepoint), with -1 standing for all. */
+  /**
+   * The components that have changed since the oldest savepoint that is still open (see `mark`). An entry of
+   * -1 means that all components changed.
+   */
   private readonly log: number[] = [];
-  /** For each open mark, the index in `log` at which its changes begin. */
+  /** For each open savepoint, the index in `log` of the first change made after it. */
   private readonly marks: number[] = [];
 
   constructor(parts: number) {
@@ -26,7 +29,10 @@ export class DirtyParts {
     this.isAllDirty = true;
   }
 
-  /** Sets a mark: a savepoint of the simulation. Marks can be nested. */
+  /**
+   * Opens a savepoint, so that `rollBack` can tell which components changed after it. Savepoints can be
+   * nested.
+   */
   mark(): void {
     this.marks.push(this.log.length);
   }

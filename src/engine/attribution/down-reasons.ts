@@ -5,8 +5,8 @@
  */
 
 /**
- * The main reason why a host is down. In addition to this reason, the host may also have failures of its own
- * or dependencies that are down.
+ * The main reason why a host is down. Whichever reason applies, the host may also have active failures or
+ * dependencies that are down.
  */
 export type HostDownReason =
   /** The host is nested, and the VM that backs it is down. This takes precedence over other reasons. */
@@ -33,7 +33,10 @@ export type RunningInstanceReason =
   /** The instance's volume is down. */
   | "volume";
 
-/** What keeps an instance that was lost or stopped from running again, apart from its own active failures. */
+/**
+ * Why an instance that was lost or stopped is not running again yet. The instance's own active failures are
+ * not among these reasons.
+ */
 export type LostInstanceReason =
   /**
    * The instance is waiting only for a normal recovery step: failure detection, an operator's response, a
@@ -46,7 +49,7 @@ export type LostInstanceReason =
   | "capacity"
   /** The instance cannot start while its volume is down. */
   | "volume"
-  /** The pod needs a service or domain in order to start. */
+  /** The pod cannot start until a component that it needs, such as a service or domain, is up. */
   | "dependency"
   /** The instance needs its cluster's management plane, which is down. */
   | "management"
@@ -59,14 +62,14 @@ export type LostInstanceReason =
 export type DomainDownReason =
   /** The domain itself has an active failure, or a domain that it depends on is down. */
   | "failure"
-  /** Nothing keeps the domain down any longer, and it is starting up. */
+  /** The domain's failures are repaired and its dependencies are up, but it is still starting. */
   | "start";
 
 /** Why a quorum group is down. */
 export type QuorumDownReason =
   /** The quorum group has lost its data or is being rebuilt. It may lack a majority as well. */
   | "restore"
-  /** Too few members can vote. */
+  /** Too few members of the group can vote to form a majority. */
   | "no-majority"
   /** The group has a leader, but its clients are waiting for a member that has stopped responding. */
   | "silent-member"
@@ -77,7 +80,7 @@ export type QuorumDownReason =
 export type ServiceDownReason =
   /** The service itself has an active failure. Its k-of-n requirements may be unmet as well. */
   | "fault"
-  /** No member holds the service's primary role. It may also have failures or unmet requirements. */
+  /** The service has no primary. It may also have active failures or unmet k-of-n requirements. */
   | "failover"
   /** One of the service's k-of-n requirements is unmet, because fewer than k of its components are up. */
   | "terms";

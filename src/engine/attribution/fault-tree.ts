@@ -1,7 +1,7 @@
 /**
- * Walks the current fault tree of a service that is down: through its unmet k-of-n requirements, quorums,
- * instances, hosts and domains, to the incidents that still keep those down. Only failed subtrees are
- * entered, so every incident found helped to take the service down or keeps it down.
+ * Walks the current fault tree of a service that is down, from its unmet k-of-n requirements through quorums,
+ * instances, hosts and domains to the responsible incidents. Only failed subtrees are entered, so every
+ * incident found helped to take the service down or still keeps it down.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Lists } from "../../model/lists.ts";
@@ -119,7 +119,7 @@ export class FaultTree {
     }
   }
 
-  /** Walks the fault trees of the down components that a k-of-n requirement counts. */
+  /** Walks the fault tree of each down component among the `members` of a k-of-n requirement. */
   private enterMembers(members: RequirementMembers, depth: number): void {
     const onSoleCause = this.onSoleCause;
     if (onSoleCause === undefined) this.enterAll(members.representatives, depth);
@@ -321,7 +321,7 @@ export class FaultTree {
 
   /**
    * Passes the incident behind each ongoing failure of the component `owner` to the `onIncident` callback.
-   * The first argument holds one list of failure modes for each component.
+   * The first argument lists the failure modes of each component, indexed by `owner`.
    */
   private reportFailed({ start, items }: Lists, owner: number, depth: number): void {
     for (let i = start[owner]; i < start[owner + 1]; i++)
@@ -350,9 +350,8 @@ export class FaultTree {
   }
 
   /**
-   * Passes `incident` to the `onIncident` callback. The caller is visiting an instance that the incident took
-   * down, and `host` is that instance's host. If the same incident still keeps the host down, the reported
-   * chain of causes includes the host.
+   * Passes `incident`, which took down an instance on `host`, to the `onIncident` callback. If the same
+   * incident still keeps the host down, the reported causal chain includes the host.
    */
   private reportThroughHost(host: number, incident: number, depth: number): void {
     const isForChains = this.onSoleCause === undefined && host !== NONE;
@@ -360,9 +359,8 @@ export class FaultTree {
   }
 
   /**
-   * Searches the down component `part`, and then the components that it depends on, for one that `incident`
-   * took down. If there is one, reports the incident with the chain of components that leads to it, and
-   * returns true.
+   * Searches the down component `part` and then its dependencies for a component that `incident` took down.
+   * If one is found, reports the incident with the causal chain to that component, and returns true.
    */
   private seek(part: number, incident: number, depth: number): boolean {
     if (this.reasons.up[part] === 1 || depth === CAUSAL_CHAIN_LENGTH_MAX) return false;
@@ -400,8 +398,8 @@ export class FaultTree {
   }
 
   /**
-   * Returns whether `incident` (an initial failure and its consequences) is a reason why the host or failure
-   * domain with index `part` lacks something that it needs, such as power. The search follows only needed
+   * Returns whether `incident` is a reason why the host or failure domain `part` lacks a dependency, such as
+   * power. If so, it also reports the incident with its causal chain. The search follows only required
    * domains that are down.
    */
   private seekBehind(part: number, incident: number, depth: number): boolean {
@@ -413,8 +411,8 @@ export class FaultTree {
   }
 
   /**
-   * Reports `incident` as a cause of the outage. The reported chain of components, from the service to the
-   * cause, ends at the component `part`. Its own dependencies are not searched.
+   * Reports `incident` as a cause of the outage, with a causal chain that ends at the component `part`. The
+   * dependencies of `part` are not searched.
    */
   private reportAt(part: number, incident: number, depth: number): void {
     if (depth === CAUSAL_CHAIN_LENGTH_MAX) return;

@@ -1,11 +1,15 @@
-/** Finds the services whose attribution can depend on the instances of each group. */
+/**
+ * Finds, for each instance group, the services whose downtime attribution can change when one of its
+ * instances does.
+ */
 import type { Model } from "../../model/model.ts";
 import type { Part } from "../../model/services.ts";
 
 /**
  * Returns, for each instance group, the services that need it directly or through quorums and other services.
- * A group's entry is undefined if any service may be affected, because the group can keep other instances
- * down, as a management plane or a nested host can. All entries are undefined if the model has `data`.
+ * An entry is undefined, meaning that any service may be affected, if the group can keep other instances
+ * down, as a management plane or a nested host can. All entries are undefined if any service has a primary or
+ * a backup (`model.data`).
  */
 export function servicesDependingOnGroups(model: Model): (readonly number[] | undefined)[] {
   const { groups, instances, quorums, services, clusters, hosts, stores, data } = model;

@@ -10,8 +10,8 @@ import { NONE } from "../../kernel/none.ts";
 import { NO_PHASE, PHASES, type Phase } from "./phases.ts";
 
 /**
- * The cause code of a component that is up. Non-negative cause codes are the numbers of the incidents that
- * keep components down.
+ * Stands in for an incident number when a component is up, so that no incident keeps it down. Real incident
+ * numbers are never negative.
  */
 export const UP = -1;
 /**
@@ -30,9 +30,9 @@ interface SoleCauseCount {
 }
 
 /**
- * Members of a k-of-n requirement that are all down for the same combination of causes, so that only one of
- * them needs to be analyzed. `count` is their number, and `position` is the index of that one among the
- * requirement's members.
+ * A group of members of a k-of-n requirement that are down for the same combination of causes, so that only
+ * one representative needs to be analyzed. `count` is the group's size, and `position` is the
+ * representative's index in the requirement.
  */
 export interface EquivalenceClass {
   readonly key: number;
@@ -61,8 +61,8 @@ export class RequirementMembers {
   private readonly downParts: BitSet;
   private readonly classes = new Map<number, EquivalenceClass>();
   /**
-   * A cached array of the values of `classes`, which groups equivalent components. It is undefined after a
-   * group is added or removed.
+   * The values of the map `classes`, cached as an array. It is reset to undefined when an equivalence class
+   * is added or removed.
    */
   private classList: EquivalenceClass[] | undefined = [];
   /**
@@ -75,8 +75,8 @@ export class RequirementMembers {
   private readonly causeCount: SoleCauseCount[];
   private readonly classOf: (EquivalenceClass | undefined)[];
   /**
-   * The counter last used in `bySoleCause`, the map from a root cause to the number of components that it
-   * keeps down. Caching it saves lookups, because consecutive components are usually down for the same cause.
+   * The entry of `bySoleCause` that was used last. Caching it saves map lookups, because consecutive
+   * components are usually down for the same cause.
    */
   private lastCauseCount = NO_CAUSE_COUNT;
 
@@ -114,8 +114,8 @@ export class RequirementMembers {
   }
 
   /**
-   * The components that several incidents keep down at once. Those with identical causes are grouped, so that
-   * only one per group needs to be analyzed.
+   * The components that are down without a single known cause. They are grouped by their combination of
+   * causes, so that only one per group needs to be analyzed.
    */
   get multiCause(): readonly EquivalenceClass[] {
     this.classList ??= [...this.classes.values()];

@@ -75,8 +75,8 @@ export class OutageAttribution {
   /** For each list in `down`, the time up to which the downtime of all its services has been attributed. */
   private readonly settledAt: Float64Array;
   /**
-   * The services that can depend on each instance, indexed by component number. The entry is undefined for
-   * other components, and for instances whose dependents are not limited to a known list.
+   * For each instance, by component index, the services that can depend on it. The entry is undefined for
+   * other kinds of component, and for an instance that may affect any service.
    */
   private readonly readers: readonly (readonly number[] | undefined)[];
   private readonly times: AttributedTimes;
@@ -85,10 +85,7 @@ export class OutageAttribution {
   private readonly found: Int32Array;
   private foundCount = 0;
   private readonly marked: Uint8Array;
-  /**
-   * For each component found responsible for the outage, the incident (a failure and its consequences) that
-   * it started. Indexed by component.
-   */
+  /** For each component in `found`, by component index, the incident that its failure started. */
   private readonly incidentFound: Int32Array;
   /**
    * The causal chains found so far, concatenated. Each consists of its incident, its length and its
@@ -265,8 +262,8 @@ export class OutageAttribution {
   }
 
   /**
-   * Writes the per-component totals at the horizon: one row for each component that failed, and one for each
-   * pair of a component and a service to whose downtime the component contributed.
+   * Writes the per-component totals at the horizon. Each component that failed gets one row, and one further
+   * row for each service whose downtime it contributed to.
    */
   end(): void {
     const services = this.model.services.length;

@@ -21,7 +21,10 @@ export class ComponentFailedTimes {
   private readonly path: CurrentSamplePath;
   /** The number of active failures of each component. */
   private readonly activeFailures: Int32Array;
-  /** The time at which each failed component's first active failure began, in seconds. */
+  /**
+   * For each failed component, the time in seconds since which it has continuously had at least one active
+   * failure.
+   */
   private readonly since: Times;
   /**
    * The total time that each component has spent failed, in seconds, excluding any ongoing failure. Under
@@ -70,8 +73,8 @@ export class ComponentFailedTimes {
   }
 
   /**
-   * Returns the observed time in seconds for which the component `part` was failed, up to its latest repair
-   * or the horizon.
+   * Returns the total seconds after the warm-up for which the component `part` was failed. An ongoing failure
+   * is included only after `cutOff`.
    */
   failedTime(part: number): number {
     return this.time[part];

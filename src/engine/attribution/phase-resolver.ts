@@ -1,8 +1,8 @@
 /**
  * Determines the recovery phase of a service that is down: the step that it waits for, such as a boot or a
- * repair. A k-of-n requirement that lacks d components takes the phase of the down component that is d-th
- * nearest to recovery. A service with several unmet requirements takes the phase that is farthest from
- * recovery.
+ * repair. If a k-of-n requirement needs d more components, its down components are ordered from nearest to
+ * farthest from recovery, and the d-th gives its phase. A service with several unmet requirements takes the
+ * phase that is farthest from recovery.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
@@ -76,8 +76,8 @@ export class PhaseResolver {
   }
 
   /**
-   * Returns the recovery phase of a service that has no primary. If none of the members that are up has the
-   * data, the result is the phase of the down member that is nearest to recovery.
+   * Returns the recovery phase of a service that has no primary. This is normally the phase of its failover.
+   * If no available member has the data, it is the phase of the down member that is nearest to recovery.
    */
   private phaseOfRole(service: number): Phase {
     const { roles, up } = this.reasons;
@@ -149,10 +149,11 @@ export class PhaseResolver {
   }
 
   /**
-   * Returns the recovery phase of a quorum group that has lost its majority: the phase of the member whose
-   * return would complete the majority, assuming that members return in the order of `PHASES`. Members that
-   * lost their disks do not count, because they cannot be replaced without a majority. If the others are too
-   * few, the group waits for a restore, or first for the return of a member with a disk if none can vote now.
+   * Returns the recovery phase of a quorum group that has lost its majority. Members are assumed to return in
+   * the order of `PHASES`, and the member that would complete the majority gives the phase. Members that lost
+   * their disks do not count, because they cannot be replaced without a majority. If too few members have
+   * disks, the phase is `RESTORE`. If none can vote either, the group first waits for a member with a disk to
+   * return.
    */
   private phaseOfMissingVoters(quorum: number): Phase {
     const { firstMember, memberPart, diskIncident, up } = this.reasons;
@@ -164,8 +165,8 @@ export class PhaseResolver {
       else phases.push(up[memberPart[member]] === 0 ? this.phaseOfPart(memberPart[member]) : REPAIR);
     }
     const missing = this.reasons.missingVotes(quorum);
-    // A group that has its majority but needs all its members for a cold start takes the phase of the member
-    // farthest from recovery.
+    // If the group has a majority, it is waiting for a cold start that needs all members. The member farthest
+    // from recovery then gives the phase.
     if (missing <= 0) return Math.max(lacksDisk ? RESTORE : ELECTION, ...phases);
     phases.sort((a, b) => a - b);
     if (missing <= phases.length) return phases[missing - 1];

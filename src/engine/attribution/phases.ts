@@ -4,7 +4,7 @@
  * than one whose loss has not been detected.
  */
 export const PHASES = [
-  /** A quorum group has its majority and waits for a leader election, or an automatic failover runs. */
+  /** A quorum group has a majority and is electing a leader, or an automatic failover is in progress. */
   "election",
   /** An instance is paused for the switchover of its live migration. */
   "migration",
@@ -20,7 +20,9 @@ export const PHASES = [
   "detection",
   /** Recovery waits for the management plane, without which nothing is detected or restarted. */
   "management",
-  /** An instance waits for its volume's I/O or replicas, or clients wait for a silent quorum member. */
+  /**
+   * An instance waits for its volume's I/O or replicas, or clients wait for an unresponsive quorum member.
+   */
   "storage",
   /** Recovery waits for planned maintenance to finish. */
   "maintenance",

@@ -1,7 +1,7 @@
 /**
- * Measures the planned part of each outage: the time in which planned work is the only reason for it. It is
- * measured only for services with an SLO that has a window, an exclusion or hours, because it takes a second
- * walk of the fault tree.
+ * Measures the planned downtime in each outage: the time during which planned work is its only cause. This
+ * takes a second walk of the fault tree, so it is done only for services with an SLO that has a time window,
+ * excludes some downtime or applies only in certain hours.
  */
 import { NONE } from "../../kernel/none.ts";
 import { plannedCauses } from "../../model/causes/planned-work.ts";
@@ -12,11 +12,13 @@ import type { FaultTree, IncidentVisitor } from "./fault-tree.ts";
 import type { Reasons } from "./reasons.ts";
 
 export class PlannedTimes {
-  /** The planned seconds of each service's current or latest outage. */
+  /** For each service, the seconds of planned downtime in its current or latest outage. */
   readonly total: Float64Array;
-  /** The part of `total` that passed before a failure first contributed to the outage. */
+  /**
+   * For each service, the seconds of `total` that elapsed before a failure first contributed to the outage.
+   */
   readonly atStart: Float64Array;
-  /** Holds 1 for each service to whose current or latest outage a failure has contributed. */
+  /** For each service, 1 if a failure has contributed to its current or latest outage. */
   readonly hasFailure: Uint8Array;
   /** Holds 1 for each service whose planned time is measured. */
   readonly isMeasured: Uint8Array;
@@ -55,7 +57,10 @@ export class PlannedTimes {
     this.hasFailure[service] = 0;
   }
 
-  /** Classifies the last `elapsed` seconds of a service's outage, during which its reasons were constant. */
+  /**
+   * Adds the last `elapsed` seconds of a service's outage to `total` if planned work was their only cause,
+   * and otherwise sets `hasFailure`. The causes must not have changed during that time.
+   */
   add(service: number, elapsed: number): void {
     if (this.isMeasured[service] === 0) return;
     this.isWorkFound = false;

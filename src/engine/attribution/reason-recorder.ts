@@ -43,8 +43,8 @@ export class ReasonRecorder extends Listener {
    */
   private readonly ownerOf: Int32Array;
   /**
-   * For each service, the clusters in which instances may have to wait for that service before they can
-   * start.
+   * For each service, the clusters whose instances may need it in order to start, as their management plane
+   * or as a pod's startup dependency.
    */
   private readonly gatedClusters: readonly Set<number>[];
   /** For each domain, the hosts that depend on it directly or indirectly. */
@@ -54,9 +54,15 @@ export class ReasonRecorder extends Listener {
    * moment of failure: `MAINTENANCE` for planned work, otherwise `REPAIR`.
    */
   private readonly firstPhase: Uint8Array;
-  /** For each host, the incident that last partitioned it. The array is empty in a model without sites. */
+  /**
+   * For each host, the incident that last put it on the losing side of a network partition. The array is
+   * empty in a model without site links or named voters.
+   */
   private readonly partitionedBy: Int32Array;
-  /** Maps each node agent that pods need in order to start to its cluster. */
+  /**
+   * Maps the component index of a node agent to its cluster. Only agents without which pods cannot start are
+   * included.
+   */
   private readonly clusterOfAgent = new Map<number, number>();
 
   constructor({ model, engine, state, parts }: Context, reasons: Reasons) {

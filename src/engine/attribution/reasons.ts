@@ -1,7 +1,7 @@
 /**
- * Records which components are unavailable, since which incident, and what each is waiting for, and
- * determines from these records why each is down. Root causes, causal chains and recovery phases are all
- * derived from the records, which only `ReasonRecorder` writes.
+ * Records which components are unavailable, which incident took each down, and what each is waiting for. Its
+ * methods use these records to say why a component is down. Root causes, causal chains and recovery phases
+ * are all derived from the records, which only `ReasonRecorder` writes.
  */
 
 import type { Journal } from "../../kernel/journal.ts";
@@ -52,7 +52,7 @@ export interface VolumeHolders {
   visitHolders(instance: number, visit: (part: number) => void): void;
 }
 
-/** The records of which components are down, in which incident, and what each is waiting for. */
+/** Records which components are down, which incident took each down, and what each is waiting for. */
 export class Reasons {
   /** Holds 1 for each component that is available. */
   readonly up: Uint8Array;
@@ -82,7 +82,10 @@ export class Reasons {
    * waiting for capacity, or restarting. It is `NO_PHASE` while the instance runs.
    */
   readonly instancePhase: Uint8Array;
-  /** For each pod, the component that it last waited for in order to start, or -1 once it runs. */
+  /**
+   * For each pod, by instance index, the dependency that last blocked its start, as a component index. It is
+   * -1 once the pod runs.
+   */
   readonly startBlocker: Int32Array;
   /** The incident in which each instance was last lost. */
   readonly instanceIncident: Int32Array;
@@ -112,7 +115,10 @@ export class Reasons {
    * because all of them were down at the same time.
    */
   readonly awaitsAllMembers: Uint8Array;
-  /** Holds 1 for each quorum group that is down because its majority needs a follower whose disk stalls. */
+  /**
+   * For each quorum group, 1 while it is down because it cannot form a majority without a follower whose disk
+   * is stalled.
+   */
   readonly waitsForDisk: Uint8Array;
   /**
    * For each quorum group, the component index of the unresponsive member that its clients are waiting for,
@@ -124,11 +130,14 @@ export class Reasons {
   /** For each quorum member, the incident that cut it off from the rest of its group, or -1. */
   readonly severedBy: Int32Array;
   /**
-   * Holds 1 for each cluster that has not yet detected that some of its instances still run on the side of a
-   * partition that has lost the cluster.
+   * For each cluster, 1 while ghost VMs are waiting to be detected and stopped. Ghost VMs are instances that
+   * still run on the losing side of a network partition.
    */
   readonly detectsGhosts: Uint8Array;
-  /** Holds 1 for each running host whose missing heartbeats have not timed out yet. */
+  /**
+   * For each host, 1 while it is still running but the platform is waiting for its missing heartbeats to time
+   * out.
+   */
   readonly isSuspected: Uint8Array;
   /** Holds 1 for each Kubernetes node that is NotReady. */
   readonly isUnready: Uint8Array;
@@ -138,7 +147,7 @@ export class Reasons {
   readonly outerOf: Int32Array;
   /** For each host, the ways in which it can fail (its failure modes), as indexes into `Model.processes`. */
   readonly processesOfHost: Lists;
-  /** For each host, its ways of failing that make it unreachable, as indexes into `model.processes`. */
+  /** For each host, the failure modes that make it unreachable, as indexes into `Model.processes`. */
   readonly unreachableBy: Lists;
   /** For each host, the indexes of the failure modes that cut off its access to storage. */
   readonly stalledBy: Lists;
@@ -166,7 +175,10 @@ export class Reasons {
   readonly stalledIn: Int32Array;
 
   private readonly holders: VolumeHolders;
-  /** For each datastore, the arrays, witness, monitors and links on which its votes depend. */
+  /**
+   * For each datastore, the component indices of its voters (mirrored arrays, witness or monitors) and of the
+   * site links whose failure can separate them.
+   */
   private readonly votersOf: readonly (readonly number[])[];
   private readonly model: Model;
   private readonly state: ClusterState;
@@ -388,8 +400,8 @@ export class Reasons {
   }
 
   /**
-   * Returns whether the component `owner` is currently failed in any of the failure modes that the first
-   * argument lists for it.
+   * Returns whether the component `owner` has an ongoing failure. Only the failure modes listed for `owner`
+   * in the first argument are checked.
    */
   isAnyFailed({ start, items }: Lists, owner: number): boolean {
     for (let i = start[owner]; i < start[owner + 1]; i++) {
@@ -434,7 +446,10 @@ export class Reasons {
     return this.stalledIn[cluster] > 0;
   }
 
-  /** Marks the instances of `cluster` that are down as changed. */
+  /**
+   * Adds the down instances of `cluster` to `changes`, so that their cached reasons for being down are
+   * recomputed.
+   */
   invalidateInstances(cluster: number): void {
     for (const instance of this.model.clusters[cluster].instances)
       if (this.up[this.parts.firstInstance + instance] === 0)

@@ -1,4 +1,4 @@
-/** Records why the primary role of each service is vacant, for the attribution of its downtime. */
+/** Records why a service has no primary, so that its downtime can be attributed. */
 import { NONE } from "../../kernel/none.ts";
 import type { RoleWait } from "../../model/service-data.ts";
 import { ROLE_WAITS } from "../../model/service-data.ts";
@@ -20,9 +20,9 @@ const PHASE_OF_WAIT: Readonly<Record<RoleWait, Phase>> = {
  * waiting for.
  */
 export class PrimaryLossRecords {
-  /** For each service with a vacant role, the incident in which it lost its primary. */
+  /** For each service that has no primary, the incident in which the primary was lost. */
   readonly incident: Int32Array;
-  /** For each service with a vacant role, the component that was its primary. */
+  /** For each service that has no primary, the component that was its last primary. */
   readonly primary: Int32Array;
   readonly phase: Uint8Array;
   /**
@@ -53,14 +53,18 @@ export class PrimaryLossRecords {
     return service < this.wait.length && this.wait[service] !== NONE;
   }
 
-  /** Returns whether no member of `service` is both up and has the data. */
+  /**
+   * Returns whether the failover of `service` is waiting for a standby, because no available member has the
+   * data.
+   */
   awaitsStandby(service: number): boolean {
     return ROLE_WAITS[this.wait[service]] === "standby";
   }
 
   /**
-   * Returns the components that the failover of `service` depends on: its members if it waits for a standby,
-   * or the failover's dependencies if it waits for those. The list can include components that are up.
+   * Returns the components that the failover of `service` is waiting for. These are the service's members
+   * while it waits for a standby, and `failover.needs` while it waits for a dependency. The list can include
+   * components that are up.
    */
   awaitedBy(service: number): readonly number[] {
     return this.awaited.get(service)?.[ROLE_WAITS[this.wait[service]]] ?? [];

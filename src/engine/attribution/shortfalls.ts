@@ -13,12 +13,14 @@ export const UNREACHABLE: ReadonlySet<Effect> = new Set<Effect>(["down", "cut-of
 /** The failure effects that stall the disk I/O of the instances on a host. */
 export const STALLED: ReadonlySet<Effect> = new Set<Effect>(["stall"]);
 
-/** The unmet requirements of a host or domain, and the down domains that are responsible. */
+/**
+ * The unmet requirements of a host or domain, such as power, and the failure domains whose outage leaves them
+ * unmet.
+ */
 export interface RequirementShortfall {
   readonly requirements: readonly Requirement[];
   /**
-   * The component indices of the failure domains that are down and so deprive a host or domain of something
-   * that it needs, such as power.
+   * The failure domains, by component index, whose outage leaves a requirement of the host or domain unmet.
    */
   readonly domains: readonly number[];
   /**
@@ -26,7 +28,7 @@ export interface RequirementShortfall {
    * rather than only stalling or slowing it.
    */
   readonly unreachable: readonly number[];
-  /** The failure domains, among those listed in `domains`, whose outage cuts a host off from its storage. */
+  /** The subset of `domains` whose outage cuts a host off from its storage. */
   readonly stalled: readonly number[];
 }
 

@@ -220,9 +220,9 @@ export class SoleCauses {
   }
 
   /**
-   * Finds the one incident that explains why a component is down. It considers the active failures of the
-   * component with index `owner`, and the outages of the failure domains in `lacking` (component indices).
-   * Returns -1 if no incident is involved, and `MULTI_CAUSE` if several are.
+   * Returns the single incident that explains why a component is down, -1 if there is none, or `MULTI_CAUSE`
+   * if there are several. It considers the active failures that the first argument lists for `owner`, and the
+   * outages of the failure domains in `lacking` (component indices).
    */
   private causeAmong({ start, items }: Lists, owner: number, lacking: readonly number[]): number {
     const { processIncident } = this.reasons;

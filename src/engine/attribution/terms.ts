@@ -17,8 +17,8 @@ export interface TermState {
   readonly need: number;
   readonly members: RequirementMembers;
   /**
-   * The index of this k-of-n requirement's list of components (`members`). Requirements over the same
-   * components have the same index.
+   * The index of `members` in `RequirementCache.members`. Requirements over the same components share one
+   * entry there.
    */
   readonly index: number;
 }
@@ -40,8 +40,8 @@ export interface DownReasonCallbacks {
   originOf(incident: number): number;
   phaseOf(part: number): Phase;
   /**
-   * If no host of `cluster` is in service, returns the phase of the host nearest to recovery, which all its
-   * instances wait for. Otherwise returns `NO_PHASE`.
+   * If no host of `cluster` is in service, all its instances must wait for one, and this returns the phase of
+   * the host nearest to recovery. Otherwise it returns `NO_PHASE`.
    */
   clusterPhaseOf(cluster: number): Phase;
 }
@@ -54,9 +54,9 @@ export class RequirementCache {
   private readonly ofCluster: readonly TermState[];
   private readonly members: RequirementMembers[] = [];
   /**
-   * Cache validity flags, one per entry of `members`. Each entry of `members` is a group of components, such
-   * as a service's replicas or a cluster's hosts, and caches which of them are down. 1 means that the cache
-   * is updated on every change. 0 means that it is stale and is rebuilt on its next use.
+   * For each entry of `members`, 1 if its cached record of down components is updated on every change, and 0
+   * if the record is stale and will be rebuilt on its next use. An entry covers one set of components, such
+   * as a service's replicas or a cluster's hosts.
    */
   private readonly isCurrent: Uint8Array;
   /**
@@ -76,8 +76,8 @@ export class RequirementCache {
    */
   private readonly listedAt: Int32Array;
   /**
-   * For each host, the index of its cluster, or -1 if no instance of that cluster has a cached phase. That is
-   * the case if the cluster has nested hosts or has no instances.
+   * For each host, the index of its cluster. It is -1 if the cluster has nested hosts or no instances,
+   * because no recovery phases are cached for the instances of such a cluster.
    */
   private readonly clusterOf: Int32Array;
   private readonly cachedClusters: readonly number[];

@@ -1,6 +1,6 @@
 /**
- * Defines the reactions to the steps of planned changes. Their order does not matter, because none reads what
- * another one writes.
+ * Defines the event handlers for planned changes, such as rollouts. The order of the calls in a handler does
+ * not matter, because no call reads what another writes.
  */
 
 import type { Mechanisms } from "../mechanisms/all.ts";

@@ -1,4 +1,4 @@
-/** The reactions to events of whole clusters, and to any component that goes up or down. */
+/** Defines the handlers for cluster-wide events, and for any component going up or down. */
 
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
@@ -26,7 +26,7 @@ export function clusterConsequences(context: Context, mechanisms: Mechanisms): E
     demandChanged: (cluster, _demanded, _unmet, since) => rebalancing.changed(cluster, since),
 
     partChanged(part, up) {
-      // Volumes, quorums and services emit `partChanged` in turn for each component that goes down or comes
+      // Each of these calls emits a further `partChanged` event for every component that goes down or comes
       // up as a result.
       volumes.partChanged(part, up);
       quorums.partChanged(part, up);
@@ -66,8 +66,8 @@ export function clusterConsequences(context: Context, mechanisms: Mechanisms): E
     },
 
     capacityFreed(cluster) {
-      // These mechanisms schedule their attempts in call order, so restarts of lost instances get the freed
-      // capacity before any migration does.
+      // These mechanisms try to use the freed capacity in the order of these calls, so restarts of lost
+      // instances get it before any migration does.
       restart.capacityFreed(cluster);
       lockTakeover.retry(cluster);
       proactive.capacityFreed(cluster);

@@ -1,4 +1,4 @@
-/** The reactions to a failure mode that strikes, is noticed or is repaired. */
+/** Defines the handlers that run when a failure occurs, is noticed or is repaired. */
 
 import { isNever } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";

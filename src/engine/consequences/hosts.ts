@@ -1,4 +1,4 @@
-/** The reactions to events of hosts. index.ts has the rules for their order. */
+/** Defines the handlers for host events. See index.ts for the rules on the order of their calls. */
 
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
@@ -30,8 +30,8 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
     cpuContended: (host) => overload.assessSoon(host),
 
     hostDeclaredDead(host) {
-      // The stopped VMs of the lost host reserve their capacity elsewhere first, before any running VM is
-      // restarted.
+      // Reserve capacity on other hosts for the dead host's stopped VMs first, before any of its running VMs
+      // is restarted.
       stoppedVms.hostDeclaredDead(host);
       restart.hostDeclaredDead(host);
       lostTargets.hostGivenUp(host);
@@ -52,7 +52,8 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
 
     hostLost(host) {
       coldStarts.machineLost(host);
-      // The host and its disks go down first, so that the reactions to its instances see them as down.
+      // Mark the host and its disks as down first, so that the handlers for its lost instances see the host
+      // as down.
       hosts.refresh(host);
       renewal.stopped(host);
       commonCauses.partChanged(host, false);
@@ -61,7 +62,7 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
       volumes.reachabilityChanged(host);
       instances.loseAllOn(host);
       restart.hostLost(host);
-      // The migrations away from the host ended with its instances. This call ends the migrations to the
+      // `loseAllOn` has already ended the migrations away from the host. This call ends the migrations to the
       // host, and post-copy migrations that still read from it.
       migrations.hostLost(host);
       // These calls cancel or reschedule the timers that assumed a running host. Their order does not matter.
@@ -81,8 +82,8 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
     },
 
     hostReturned(host) {
-      // Decide first whether a service on the host fails to start. Otherwise that service would be up for an
-      // instant.
+      // Before marking the host as up, draw whether a service on it fails to start. Otherwise that service
+      // would be up for an instant.
       coldStarts.machineReturning(host);
       hosts.refresh(host);
       renewal.renew(host, "restart");
@@ -120,7 +121,7 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
   };
 }
 
-/** Returns the reactions to a host's loss of power, network or storage, and to their return. */
+/** Returns the event handlers that run when a host loses or regains power, network or storage. */
 export function hostEffectConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {
   const { model, state, events } = context;
   const { failures, hosts, instances, detection, peerCheck, disabledHosts, isolation } = mechanisms;
@@ -129,8 +130,8 @@ export function hostEffectConsequences(context: Context, mechanisms: Mechanisms)
   const { clusterChanged } = sharedReactions(context, mechanisms);
 
   /**
-   * Updates availability after a host's connectivity changes: first the host's, then its volumes', and then
-   * its instances', which depends on both.
+   * Updates availability after a host's connectivity changes. The host comes first, then its volumes, and
+   * then its instances, whose availability depends on both.
    */
   function connectionChanged(host: number): void {
     hosts.refresh(host);

@@ -22,9 +22,9 @@ import { siteConsequences } from "./sites.ts";
 import { storageConsequences } from "./storage.ts";
 
 /**
- * Returns all event handlers, grouped by subject, such as hosts or storage, in the order in which they run.
- * Each event has its main handler in one of the first seven groups. The handlers for Kubernetes and for sites
- * run after it.
+ * Returns all event handlers in the order in which they run, grouped by subject, such as hosts or storage.
+ * Each event has its main handler in one of the first seven groups. Any additional handlers for Kubernetes
+ * and for sites run after the main handler.
  */
 export function consequences(context: Context, mechanisms: Mechanisms): EventHandlers[] {
   return [

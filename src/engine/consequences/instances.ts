@@ -1,4 +1,4 @@
-/** The reactions to events of instances. index.ts has the rules for their order. */
+/** Defines the handlers for instance events. See index.ts for the rules on the order of their calls. */
 
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";

@@ -1,6 +1,6 @@
 /**
- * The reactions of Kubernetes clusters, in the models that have them. They run after the other reactions to
- * an event, so the node controller and the scheduler see hosts and VMs in their new state.
+ * Defines the event handlers for Kubernetes clusters, if the model has any. They run after an event's main
+ * handler, so the node controller and the scheduler see hosts and VMs in their new state.
  */
 
 import { NONE } from "../../kernel/none.ts";
@@ -95,7 +95,7 @@ function nodeHealthConsequences(
 
   function setUnready(node: number, isUnready: 0 | 1): void {
     state.isUnready[node] = isUnready;
-    // A terminating pod does not rejoin its Service.
+    // When the node becomes Ready again, skip its terminating pods, because they do not rejoin their Service.
     for (const replica of state.instancesOn(node))
       if (isUnready === 1 || pods.isTerminating[replicas.podOf(replica)] !== 1) instances.refresh(replica);
   }
@@ -158,7 +158,7 @@ function nodeHealthConsequences(
   };
 }
 
-/** Returns the listeners for the drains of nodes and the replacement of their VMs. */
+/** Returns the event handlers for draining Kubernetes nodes and replacing their VMs. */
 function drainConsequences(
   { model, state, parts, events }: Context,
   { restart, failures, maintenance, rollingStages }: Mechanisms,
@@ -249,7 +249,7 @@ function podConsequences(
     },
 
     podEvicted(pod) {
-      // Deleting a pod can unbind it, so its node is read first.
+      // Read the pod's node first, because deleting the pod can unbind it from that node.
       const node = pods.node[pod];
       workloads.delete(pod);
       awaitTermination(replicaOf(pod), node);
@@ -335,7 +335,7 @@ function needConsequences({ parts }: Context, { kubelets, blocked }: PodMechanis
   };
 }
 
-/** Returns 1 for each host that runs pods. */
+/** Returns one flag per host, which is 1 if the host is a node of a Kubernetes cluster. */
 function nodeFlagsOf({ hosts, clusters }: Context["model"]): Uint8Array {
   return Uint8Array.from(hosts, ({ cluster }) => (clusters[cluster].kubernetes ? 1 : 0));
 }

@@ -1,6 +1,6 @@
 /**
- * Defines the reactions that several groups of event handlers share. They wake the mechanisms that wait for
- * capacity.
+ * Defines helper functions that several groups of event handlers share. They notify the mechanisms that are
+ * waiting for capacity.
  */
 
 import type { Mechanisms } from "../mechanisms/all.ts";
@@ -9,8 +9,8 @@ import type { Context } from "../mechanisms/context.ts";
 type SharedReactions = Record<"clusterChanged" | "wakeMaintenance", (index: number) => void>;
 
 /**
- * Returns the reactions that several groups of event handlers share, which wake the mechanisms that wait for
- * capacity.
+ * Returns `clusterChanged` and `wakeMaintenance`, which event handlers call to notify the mechanisms that are
+ * waiting for capacity.
  */
 export function sharedReactions({ model }: Context, mechanisms: Mechanisms): SharedReactions {
   const { lockTakeover, rebalancing, hostStages, maintenance, proactive, returnHome } = mechanisms;

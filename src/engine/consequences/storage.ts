@@ -1,4 +1,4 @@
-/** The reactions to events of disks and volumes. */
+/** Defines the handlers for disk and volume events. */
 
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
@@ -27,7 +27,8 @@ export function storageConsequences(context: Context, mechanisms: Mechanisms): E
     },
 
     instanceDestroyed(instance) {
-      // A nested host goes down before its disks are lost, as a physical host does.
+      // If the instance backs a nested host, take that host down before reporting the loss of its disks, in
+      // the same order as for a physical host.
       nesting.instanceDestroyed(instance);
       events.instanceDiskLost(instance);
     },

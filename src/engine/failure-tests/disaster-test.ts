@@ -1,6 +1,6 @@
 /**
- * Simulates the loss and the return of a site, link, witness or array in an otherwise healthy system, and
- * measures how each service recovers. All losses of a replication start from one snapshot.
+ * Simulates the loss and repair of a site, link, witness or array in an otherwise healthy system, and
+ * measures how each service recovers. Within a replication, every tested loss starts from the same snapshot.
  */
 
 import { WEEK } from "../../model/hours.ts";
@@ -30,17 +30,20 @@ export interface DisasterTimes {
    */
   readonly at: number;
   readonly isSpread: boolean;
-  /** The time from the loss until the repair whose effects are examined, in seconds. */
+  /** The time from the loss until its repair, in seconds. */
   readonly duration: number;
 }
 
-/** What one loss or repair does to one service in one replication. */
+/** The effect that one tested loss, or its repair, has on one service in one replication. */
 export interface RecoveryOutcome {
-  /** The longest outage in seconds: 0 without one, and Infinity if it does not end. */
+  /**
+   * The length of the longest outage, in seconds. It is 0 if the service stays up, and Infinity if it does
+   * not recover.
+   */
   readonly outage: number;
   /** The largest loss of data, in seconds of writes. */
   readonly dataLoss: number;
-  /** Whether the service recovers, but would not without responders. */
+  /** Whether the service recovers only through manual work, and would otherwise stay down. */
   readonly needsPeople: boolean;
 }
 
@@ -190,9 +193,12 @@ class RecoveryWatch extends Listener {
   private readonly downSince: Float64Array;
   private readonly longest: Float64Array;
   private readonly dataLoss: Float64Array;
-  /** For each service, 1 if it was down for manual work that does not wait for responders. */
+  /**
+   * For each service, 1 if it was down for a manual switchover or a restore from backup. The rerun without
+   * responders misses such work, because it does not wait for them.
+   */
   private readonly isManual: Uint8Array;
-  /** The time at which people last began a planned move of a primary role, in seconds. */
+  /** The time in seconds at which the latest manual switchover of a primary began. */
   private switchedAt = Number.NaN;
   private areRespondersAbsent = false;
 
@@ -267,7 +273,8 @@ class RecoveryWatch extends Listener {
 
   override writesLost(service: number, seconds: number, recovery: LossyRecovery): void {
     this.dataLoss[service] = Math.max(this.dataLoss[service], seconds);
-    // A restore from backup is manual work, even where its duration includes the response.
+    // A restore from backup always counts as manual work, even if no responder is called because the restore
+    // time already includes the response time.
     if (recovery === "restore") this.isManual[service] = 1;
   }
 }

@@ -6,7 +6,10 @@ import { Simulation, type SimulationSnapshot } from "../simulation.ts";
 export class FailureProbe extends Simulation {
   private healthy: SimulationSnapshot | undefined;
 
-  /** Simulates the healthy system up to the time `at`, and returns its state. */
+  /**
+   * Simulates the healthy system up to the time `at`, and returns the snapshot that `tryFailure` starts from.
+   * `prepare` runs just after the replication begins.
+   */
   beginHealthy(seed: string, replication: number, at: number, prepare?: () => void): SimulationSnapshot {
     this.begin(seed, replication);
     prepare?.();

@@ -16,19 +16,19 @@ import type { SampledPlacement } from "./sampled-placements.ts";
 /** The seed is constant, so that the outcome depends only on the scenario. */
 const SEED = "peak load";
 /**
- * The failure occurs after one hour, so that load balancing can act first. Recovery, including manual work,
- * then has two days.
+ * The failure occurs after one hour, so that load balancing can act first. The test then allows two days for
+ * recovery, including manual work.
  */
 const TIMES = { at: HOUR, apart: 0, duration: 2 * DAY };
 /** The factor by which `withAmpleHosts` enlarges every host. */
 const AMPLE = 1024;
 
-/** The condition of a service once recovery has ended. */
+/** The status of a service at the end of a peak load test, after it has had time to recover. */
 export type LoadCondition = "healthy" | "degraded" | "down";
 
 /**
- * Returns a copy of `model` in which all hosts have joined and each cluster's CPU demand is constant. The
- * constant is the demand in the cluster's busiest hour of the day, without noise.
+ * Returns a copy of `model` in which each cluster's CPU demand stays at the level of its busiest hour of the
+ * day, without noise. All hosts are present from the beginning, and instances never fail to start.
  */
 export function atPeak(model: Model): Model {
   const shareAt = ({ mean, daily, peak }: DemandProfile, hour: number) =>
@@ -50,7 +50,10 @@ export function atPeak(model: Model): Model {
   return { ...model, groups, hosts: model.hosts.map(({ joins: _joins, ...host }) => host) };
 }
 
-/** Returns a copy of `model` whose hosts are never full, and whose instances begin in `placement`. */
+/**
+ * Returns a copy of `model` whose hosts are so large that they are never full, and whose instances start on
+ * the hosts given by `placement`.
+ */
 export function withAmpleHosts(model: Model, placement: SampledPlacement): Model {
   return {
     ...model,
@@ -85,12 +88,15 @@ export interface TestedFailure {
 
 export class PeakLoadTest {
   readonly #simulation: FailureProbe;
-  /** The index of the event that fails each host or domain, keyed by kind and index. */
+  /** For each host and domain, the index of the scripted event that fails it. Keys have the form "host 3". */
   readonly #eventOf: ReadonlyMap<string, number>;
-  /** The index of the first event that comes from the scenario's own script. */
+  /**
+   * The index at which the scenario's own events begin in the test's script, after the generated events that
+   * fail hosts and domains.
+   */
   readonly #firstScripted: number;
 
-  /** Prepares tests of `model`, which must come from `atPeak`. */
+  /** Prepares peak load tests of `model`, whose CPU demand must already be fixed at its daily peak. */
   constructor(model: Model) {
     const { model: quiet } = contingencyModel(model, ["hosts", "domains"], TIMES, 1);
     const scripted = new Set(model.script.flatMap(({ processes }) => processes));
@@ -128,7 +134,10 @@ export class PeakLoadTest {
     return mechanisms.placement.whyNoHost(instance, restartOptionsOf(cluster));
   }
 
-  /** Starts the healthy site of `replication`, and returns the placement in which failures will find it. */
+  /**
+   * Simulates `replication` without failures up to the time of the test, and returns the host of each
+   * instance at that time.
+   */
   begin(replication: number): SampledPlacement {
     this.#simulation.beginHealthy(SEED, replication, TIMES.at);
     return Int32Array.from(this.state.hostOf);

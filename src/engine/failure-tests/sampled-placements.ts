@@ -13,14 +13,14 @@ export type SampledPlacement = Int32Array;
 
 const SEED = "placements";
 /**
- * The maximum number of placements in a sample. It estimates a probability with a standard error of at most
- * 1.1 percentage points.
+ * The maximum number of placements in a sample. A sample of this size estimates a probability with a standard
+ * error of at most 1.1 percentage points.
  */
 const SAMPLE_MAX = 2000;
 const SAMPLE_MIN = 8;
 /**
- * The work budget of one sample: the number of components that it may place and examine, summed over all its
- * placements.
+ * The work budget that limits the sample size for large models: the total number of components placed and
+ * examined, summed over all placements in the sample.
  */
 const WORK_MAX = 150_000;
 /**
@@ -37,8 +37,9 @@ const SIZE_LIMITS: readonly PlacementRefusal[] = ["too few threads", "too little
 const SAMPLES = new WeakMap<Model, SampledPlacement[]>();
 
 /**
- * Returns up to `limit` placements: fewer for a large model, and one if the scenario fixes the placement.
- * `work` is the number of components that the caller examines in each.
+ * Returns up to `limit` sampled initial placements. A large model gets fewer, and a scenario that fixes the
+ * placement gets one. `work` is the number of components that the caller examines per placement, and counts
+ * toward `WORK_MAX`.
  */
 export function sampledPlacements(model: Model, limit = SAMPLE_MAX, work = 0): readonly SampledPlacement[] {
   const size = sampleSize(model, limit, work);
@@ -53,8 +54,9 @@ export function sampledPlacements(model: Model, limit = SAMPLE_MAX, work = 0): r
 }
 
 /**
- * Returns a function that says why no host takes an instance, in the first of the sampled `placements` that
- * leaves it without one. The function returns undefined if admission control refuses the instance.
+ * Returns a function that explains why an instance fits on no host. It examines the first of the sampled
+ * `placements` in which that instance has no host, and returns undefined if admission control refused the
+ * instance.
  */
 export function unplacedReasons(
   model: Model,
@@ -75,7 +77,10 @@ export function unplacedReasons(
   };
 }
 
-/** Returns the size of the sample that `sampledPlacements` takes, unless the scenario fixes the placement. */
+/**
+ * Returns how many placements `sampledPlacements` returns for these arguments, assuming that the scenario
+ * does not fix the placement.
+ */
 export function sampleSize(model: Model, limit = SAMPLE_MAX, work = 0): number {
   const scoring = model.clusters.reduce(
     (sum, { kubernetes, hosts, instances }) => sum + (kubernetes ? hosts.length * instances.length : 0),

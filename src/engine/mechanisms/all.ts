@@ -186,8 +186,8 @@ export function createMechanisms(context: Context) {
   const data =
     context.model.data && new DataServices(context, { isUp, services, partitions, responders }, volumes);
   return {
-    // `createIsSettled` checks the mechanisms in this order, so `quorums` and `volumes`, the likeliest to
-    // have unfinished work, come first.
+    // `createIsSettled` checks the mechanisms in this order. `quorums` and `volumes` come first because they
+    // are the likeliest to have unfinished work.
     quorums,
     volumes,
     responders,
@@ -246,8 +246,8 @@ export function createMechanisms(context: Context) {
 }
 
 /**
- * Returns a function that checks whether all `mechanisms` have finished their work on the components that its
- * filter selects.
+ * Returns a function that checks that no mechanism has unfinished work on the components selected by
+ * `isIncluded`.
  */
 export function createIsSettled(mechanisms: Mechanisms): (isIncluded: PartFilter) => boolean {
   const checks = Object.values<Mechanism | undefined>(mechanisms).flatMap((mechanism) =>

@@ -1,6 +1,6 @@
 /**
- * The contract of a mechanism (a class that simulates one aspect of the platform, such as migration): the
- * context that its constructor receives, and the members that it must declare.
+ * Defines what a mechanism receives in its constructor (`Context`) and what it must implement (`Mechanism`).
+ * A mechanism is a class that simulates one aspect of the platform, such as migration.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -20,8 +20,8 @@ export interface Context {
   readonly parts: Parts;
   readonly sources: SourceNumbers;
   /**
-   * The identity and statistical weight of the history being simulated. It is either the nominal path or a
-   * copy of it in which importance sampling has injected an extra failure.
+   * The history being simulated and its importance-sampling weight. The history is either the nominal path or
+   * a branch with a forced failure.
    */
   readonly path: CurrentSamplePath;
   readonly chances: OnDemandChances;
@@ -37,9 +37,9 @@ export interface Mechanism {
   /**
    * Returns whether the mechanism still has work left from a failure after every affected component is back,
    * such as restoring redundancy or delivering a delayed failure. An importance-sampling branch runs until no
-   * mechanism has such work, and a mechanism that never has any sets this property to `false`. Work on
-   * components that `isIncluded` rejects may be ignored, and must be ignored if routine operations can also
-   * cause it.
+   * mechanism has such work. A mechanism that never has any sets this property to `false`. If `isIncluded` is
+   * false for a component, work on it may be ignored, and must be ignored if routine operations can also
+   * cause that work.
    */
   readonly hasUnfinishedWork: ((isIncluded: PartFilter) => boolean) | false;
 }

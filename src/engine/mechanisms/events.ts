@@ -28,8 +28,8 @@ export class Events extends SiteEvents {
    */
   incidentOpened(_cause: number, _part: number): void {}
   /**
-   * Records an event that appears in the timeline, but to which no mechanism reacts. `EventPhrase.on`
-   * explains the arguments.
+   * Records an event that appears in the timeline, but to which no mechanism reacts. `_subject` is the index
+   * of the component concerned, and `_at` is an optional second component (see `EventPhrase.on`).
    */
   noted(_event: TimelineEvent, _subject: number, _at?: number): void {}
 
@@ -39,8 +39,8 @@ export class Events extends SiteEvents {
    */
   sourceFailing(_source: number): void {}
   /**
-   * Something that can fail when it is needed, such as a generator that must start, has worked this time.
-   * `_source` is its number in `SourceNumbers`.
+   * An action that can fail on demand, such as a generator start, has succeeded this time. `_source`
+   * identifies the avoided failure, as numbered by `SourceNumbers`.
    */
   sourceSpared(_source: number): void {}
 
@@ -90,9 +90,9 @@ export class Events extends SiteEvents {
   instanceDestroyed(_instance: number): void {}
 
   /**
-   * A host or domain has begun or ceased to suffer from a lost dependency, such as power. It begins to suffer
-   * only once any backup, such as a battery, has run out. `position` is the index of that dependency among
-   * the requirements of the host or domain.
+   * The loss of a dependency, such as power, has started or stopped affecting a host or domain. The effect
+   * starts only once any reserve, such as a battery, has run out. `_position` is the index of the dependency
+   * among the requirements of that host or domain.
    */
   requirementEffectChanged(_part: number, _position: number, _isInEffect: boolean): void {}
   /**
@@ -151,8 +151,8 @@ export class Events extends SiteEvents {
   hostFenced(_host: number): void {}
 
   /**
-   * The election of a cluster's primary host, which monitors the other hosts for failures, has ended. The
-   * cluster now has a new primary host, or none.
+   * A cluster has finished electing its primary host, which monitors the other hosts for failures. The
+   * election can end without a primary.
    */
   primaryElected(_cluster: number): void {}
   /**
@@ -192,16 +192,19 @@ export class Events extends SiteEvents {
   hostSkipped(_host: number): void {}
   /** The drain of a host has met its first obstacle. `blocker` is the component responsible, or `NONE`. */
   drainBlocked(_host: number, _obstacle: Obstacle, _blocker: number): void {}
-  /** A request for the maintenance of a host no longer waits for admission control. */
+  /** A host's maintenance request is no longer held back by admission control. */
   maintenanceWaitEnded(_host: number): void {}
-  /** A drain is out of retries. Its instances are powered off if `isForced`, or else the host is skipped. */
+  /**
+   * A drain has been abandoned, because it ran out of retries or time. If `_isForced` is true, the instances
+   * are powered off. Otherwise the host's maintenance is skipped.
+   */
   drainGivenUp(_host: number, _obstacle: Obstacle, _blocker: number, _isForced: boolean): void {}
   /**
    * A rollout has begun to wait before it updates the component or cluster `target`, or the obstacle that it
    * is waiting for has changed.
    */
   rolloutWaiting(_change: number, _target: number, _obstacle: Obstacle, _blocker: number): void {}
-  /** A rollout that was waiting continues or is stopped. */
+  /** A rollout has stopped waiting for `_target`, because it can continue or because it was stopped. */
   rolloutWaitEnded(_change: number, _target: number): void {}
 
   /** A rollout of a change has begun. */
@@ -242,7 +245,7 @@ export class Events extends SiteEvents {
   haChoiceRefused(_instance: number, _host: number, _reason: PlacementRefusal | undefined): void {}
   /** Responders have been notified that an instance needs a manual start. */
   operatorCalled(_instance: number): void {}
-  /** An instance is being powered on at a host. */
+  /** An instance has been assigned a host and is being powered on. */
   instanceStarting(_instance: number): void {}
   /** An instance can start only after a responder has acted on it. */
   operatorAwaited(_instance: number): void {}
@@ -309,13 +312,13 @@ export class Events extends SiteEvents {
   /** All current replicas of an instance's volume have been destroyed. */
   volumeLost(_instance: number): void {}
   /**
-   * A replica or witness of the volume of `instance` has been rebuilt on `host`. For a striped datastore,
-   * `instance` is -1, and so is `host` if the data went to all remaining hosts.
+   * A replica or witness of the volume of `_instance` has been rebuilt on `_host`. For a striped datastore,
+   * `_instance` is -1. `_host` is -1 if the data was spread over all remaining hosts.
    */
   replicaRebuilt(_store: number, _instance: number, _host: number): void {}
   /**
-   * A host of a replicated datastore has begun to flap or become too slow, was removed by responders or
-   * dropped by the datastore, or was readmitted.
+   * The status of a host in a replicated datastore has changed. The host has begun to flap, has become too
+   * slow, was removed by responders, was dropped by the datastore, or was readmitted.
    */
   storageHostChanged(_host: number, _change: StorageHostChange): void {}
   /**
@@ -343,13 +346,16 @@ export class Events extends SiteEvents {
   clientsBlocked(_quorum: number, _member: number, _incident: number): void {}
   /** The clients of a quorum group no longer wait for a silent member, or the group has lost its leader. */
   clientsReleased(_quorum: number): void {}
-  /** The host or instance `part` has begun a defragmentation of its etcd members that lasts `seconds`. */
+  /**
+   * A defragmentation of the etcd members on the host or instance `_part` has begun, and will last
+   * `_seconds`.
+   */
   defragmentationBegan(_part: number, _seconds: number): void {}
   /** A quorum group has lost its majority. */
   quorumLost(_quorum: number): void {}
   /**
-   * A quorum group that is down waits for a responder, or for all its members to return before a cold start.
-   * If both flags are false, it waits for neither.
+   * A quorum group that is down has changed what it waits for: a responder (`_forResponder`), the return of
+   * all its members before a cold start (`_forAllMembers`), both, or neither.
    */
   quorumWaits(_quorum: number, _forResponder: boolean, _forAllMembers: boolean): void {}
   /** A quorum member, given by its component index, has lost its disk and can no longer vote. */
@@ -378,7 +384,10 @@ export class Events extends SiteEvents {
   memberRemoved(_quorum: number, _member: number): void {}
   /** A quorum group has been rebuilt from members that lacked its last `seconds` of writes. */
   quorumLostWrites(_quorum: number, _seconds: number): void {}
-  /** A quorum group has no disk left to be rebuilt from, and must be restored from backup. */
+  /**
+   * No member of a quorum group has a disk from which to rebuild the group, so it must be restored from
+   * backup.
+   */
   dataLost(_quorum: number): void {}
   /**
    * A quorum group has been restored or rebuilt, and consists of the members that are currently available.
@@ -413,9 +422,15 @@ export class Events extends SiteEvents {
    * `since`, in seconds, which may be in the past, until the next such event.
    */
   demandChanged(_cluster: number, _demanded: number, _unmet: number, _since: number): void {}
-  /** The CPU demand on a host, or its usable cores, has changed while the host is or was overloaded. */
+  /**
+   * The CPU demand or the usable cores of a host have changed, and the host is overloaded or was until this
+   * change.
+   */
   cpuContended(_host: number): void {}
-  /** A running instance gets too little CPU or memory to work. See overload/shortage.ts for `shortage`. */
+  /**
+   * A running instance is getting too little CPU or memory to work. `_shortage` encodes the lacking resource
+   * and the incident responsible (see overload/shortage.ts).
+   */
   instanceStarved(_instance: number, _shortage: number): void {}
   starvationEnded(_instance: number): void {}
   /**

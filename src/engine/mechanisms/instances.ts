@@ -73,12 +73,18 @@ export class Instances implements Mechanism {
     this.context.events.instanceLost(instance);
   }
 
-  /** Takes back the start of a lost instance that the platform has not powered on yet. */
+  /**
+   * Cancels the pending start of `instance`, which the platform has not powered on yet, and marks it as lost
+   * again.
+   */
   abortStart(instance: number): void {
     this.stop(instance, LOST);
   }
 
-  /** Shuts `instance` down deliberately. It is started again when its host returns. */
+  /**
+   * Shuts `instance` down gracefully. It is started again when its host returns, unless the caller starts it
+   * sooner, as for a reboot.
+   */
   powerOff(instance: number): void {
     this.context.events.instanceStopping(instance);
     this.stop(instance, OFF);
@@ -141,8 +147,8 @@ export class Instances implements Mechanism {
   }
 
   /**
-   * Returns whether clients reach the pod `instance` directly rather than through a Kubernetes Service, as
-   * they do static pods and quorum members. Such a pod stays available while its node is NotReady.
+   * Returns whether clients reach the pod `instance` directly rather than through a Kubernetes Service, as is
+   * the case for static pods and quorum members. Such a pod stays available while its node is NotReady.
    */
   private needsNoService(instance: number): boolean {
     return this.voters.has(instance) || this.context.state.groupOf(instance).workload?.isDirect === true;

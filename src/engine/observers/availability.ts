@@ -65,8 +65,8 @@ export class Availability extends Listener {
   private readonly latestInBranch: Int32Array;
   private readonly path: CurrentSamplePath;
   /**
-   * The totals of the outages that have ended so far in this replication, each outage multiplied by its
-   * importance-sampling weight. `downtime`, `count` and `infrastructureDowntime` are views into this array.
+   * The importance-weighted totals of this replication so far, in the layout that `counted` describes. An
+   * outage is added when it ends. `downtime`, `count` and `infrastructureDowntime` are views into this array.
    */
   private readonly statistics: Float64Array;
   private readonly downtime: Float64Array;

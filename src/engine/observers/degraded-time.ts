@@ -23,7 +23,7 @@ export class DegradedTime extends Listener {
   private readonly path: CurrentSamplePath;
   private readonly incidents: Incidents;
   private readonly firstService: number;
-  /** The number of pairs of a cause and a resource, which is the length of a service's row in `seconds`. */
+  /** The number of (cause, resource) pairs, which is the length of each service's row in `seconds`. */
   private readonly width: number;
   /** The weighted degraded time of each service in this replication, in seconds. */
   private readonly totals: Float64Array;
@@ -36,7 +36,10 @@ export class DegradedTime extends Listener {
   private readonly cell: Int32Array;
   /** For each degraded service, the sector whose importance-sampling weight applies. */
   private readonly sector: Int32Array;
-  /** For each degraded service, the time up to which it has been counted, in seconds. */
+  /**
+   * For each degraded service, the time in seconds up to which its degraded time has been added to the
+   * totals.
+   */
   private readonly since: Float64Array;
   /** The number of services that are degraded, in a one-element array. */
   private readonly count: Int32Array;

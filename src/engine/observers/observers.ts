@@ -44,8 +44,8 @@ export class Observers {
    */
   private readonly nominalLogs: readonly ColumnLog<Table>[];
   /**
-   * The row counts to which the logs in `nominalLogs` are cut back when a branch (a copy of the simulation
-   * with an injected failure) ends. Branches nest, so this is a stack with one entry per active branch.
+   * A stack with one entry per active branch. Each entry holds the row counts of `nominalLogs` when the
+   * branch began, to which the logs are truncated when it ends.
    */
   private readonly marks: number[][] = [];
   /**
@@ -123,8 +123,8 @@ export class Observers {
     const all = Object.fromEntries(
       EVENT_NAMES.filter((name) => hasHandlerFor(recorder, name)).map((name) => [name, settle]),
     );
-    // A mass outage emits very many of these events. Each affects only the sector of its own component, so
-    // downtime is attributed only within that sector.
+    // A mass outage emits very many of the events below. Each affects only its component's sector (a group of
+    // clusters, see sectors.ts), so downtime is attributed only within that sector.
     const local: EventHandlers = {
       partChanged: ofPart,
       hostLost: ofPart,

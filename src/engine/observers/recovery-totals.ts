@@ -27,7 +27,10 @@ export class RecoveryTotals {
   /** The index of each service's first entry in `totals`. */
   private readonly first: Int32Array;
 
-  /** `totals` has `recoveryTotalCount` entries, and receives the weighted totals. */
+  /**
+   * Creates an accumulator that adds the weighted totals to `totals`, whose length must be
+   * `recoveryTotalCount(model)`.
+   */
   constructor({ services }: Model, totals: Float64Array) {
     this.services = services;
     this.totals = totals;
@@ -39,7 +42,10 @@ export class RecoveryTotals {
     this.addBreaches(service, "rto", seconds, weight);
   }
 
-  /** Adds a loss of `seconds` of writes to a service that has data. */
+  /**
+   * Records a data loss in which `service` lost `seconds` of writes, and any RPO breaches that result. The
+   * service must have data.
+   */
   addLoss(service: number, seconds: number, weight: number): void {
     this.addBreaches(service, "rpo", seconds, weight);
     const losses = this.first[service] + (this.services[service].recovery?.length ?? 0);

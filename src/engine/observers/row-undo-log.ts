@@ -12,8 +12,8 @@ interface UndoFrame {
    */
   readonly first: number;
   /**
-   * The original values of the rows that have been overwritten, keyed by row index. They are restored when
-   * the simulation rolls back a branch, a detour in which importance sampling injects an extra failure.
+   * The original values of the rows that this branch has overwritten, keyed by row index. They are restored
+   * when the branch ends.
    */
   readonly before: Map<number, readonly number[]>;
 }

@@ -54,8 +54,8 @@ export class RuleViolations extends Listener {
   }
 
   /**
-   * If an instance was lost in this instant while it violated an anti-affinity or spread rule, the earlier
-   * incident that caused the violation. Otherwise -1.
+   * The earlier incident that caused a violation of an anti-affinity or spread rule, if the loss of an
+   * instance has ended that violation at the current instant. Otherwise -1.
    */
   get displacedBy(): number {
     const { now, incident } = this.engine.queue;

@@ -1,6 +1,6 @@
 /**
- * Records all outages and data losses of the nominal path without weights, including those whose contribution
- * to the estimates comes from branches instead.
+ * Records every outage and data loss of the nominal path, without weights. This includes the ones that the
+ * estimates leave out because branches already account for them.
  */
 import { NONE } from "../../kernel/none.ts";
 import { ColumnLog } from "../../tables/column-log.ts";

@@ -40,7 +40,10 @@ export interface BranchPoint {
   readonly repair: number;
   /** The names of the sectors whose outages in this branch count toward the estimates. */
   readonly sectors: readonly string[];
-  /** True if the plan has failures with lasting effects, whose branches run until the horizon. */
+  /**
+   * True if the plan has any failure class with lasting effects. Branches of such a class run until the
+   * horizon.
+   */
   readonly mayLast?: boolean;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Lists the branch streams of a model. Each sector has a clock for the failures that reach it. With several
- * sectors, one more clock forces the shared failures, such as those of a common array, for all at once.
+ * Lists a model's branch streams, each of which holds the failures of one class that one clock forces. Each
+ * sector has a clock for the failures that affect it. With several sectors, an extra clock forces shared
+ * failures, such as those of a common array, for all affected sectors at once.
  */
 import type { Model } from "../../model/model.ts";
 import { sectorsOf, sectorsOfSources } from "./sectors.ts";
@@ -8,10 +9,13 @@ import type { SourceClass } from "./source-classes.ts";
 
 /** The failures of one class that one clock forces. Each forced failure starts a branch. */
 export interface BranchStream extends Pick<SourceClass, "name" | "members" | "rates" | "rate"> {
-  /** The sector whose clock forces these failures, or the number of sectors for the shared clock. */
+  /**
+   * The index of the clock that forces these failures. A sector's clock has the sector's index, and the
+   * shared clock comes after the last sector.
+   */
   readonly clock: number;
   readonly sourceClass: number;
-  /** The fraction of the class's total rate that this branch stream has. */
+  /** This branch stream's failure rate as a fraction of the total rate of its class. */
   readonly share: number;
 }
 

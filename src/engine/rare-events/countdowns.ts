@@ -25,9 +25,11 @@ export class BranchCountdowns {
    * Infinity on the nominal path.
    */
   private readonly untilHalved: Float64Array;
-  /** For each branch stream, the start of the sequence that picks the failing member. */
+  /**
+   * For each branch stream, the starting value of the quasi-random sequence that picks which member fails.
+   */
   private readonly memberOffsets: Float64Array;
-  /** For each branch stream, the start of the sequence that picks the repair time. */
+  /** For each branch stream, the starting value of the quasi-random sequence that picks the repair time. */
   private readonly repairOffsets: Float64Array;
   private readonly sequence: LowDiscrepancySequence;
 
@@ -41,7 +43,10 @@ export class BranchCountdowns {
     this.repairOffsets = arrays.float64(branchStreams);
   }
 
-  /** Starts `stream` afresh on a new sample path. The sequence must have been seeded for that path. */
+  /**
+   * Resets the countdowns of `stream` for a new nominal path or branch. The `LowDiscrepancySequence` must
+   * already be seeded for that path.
+   */
   restart(stream: number, isBranch: boolean): void {
     this.untilNext[stream] = this.sequence.draw(stream, DIMENSIONS.timing);
     this.memberOffsets[stream] = this.sequence.draw(stream, DIMENSIONS.member);
@@ -51,7 +56,10 @@ export class BranchCountdowns {
     this.scales[stream] = 1;
   }
 
-  /** Returns the expected branches until `stream` has a branch due or halves its frequency. */
+  /**
+   * Returns the countdown, in expected branches, until `stream` next starts a branch or halves its frequency,
+   * whichever comes first.
+   */
   remaining(stream: number): number {
     return Math.max(0, Math.min(this.untilNext[stream], this.untilHalved[stream]));
   }

@@ -7,9 +7,9 @@ import type { Model } from "../../model/model.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { NEGLIGIBLE_WAIT, RARE_FAILURES_PER_REPLICATION } from "./tuning.ts";
 
-/** One kind of work for a crew. */
+/** One kind of failure that a crew repairs, described by the workload that it creates. */
 interface RepairWork {
-  /** The occurrences per second. */
+  /** How often this work arises, per second. */
   readonly rate: number;
   /** The number of repairs that one occurrence requires at the same time. */
   readonly repairs: number;

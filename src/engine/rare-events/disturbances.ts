@@ -13,11 +13,14 @@ export class ActiveFailureCounts {
    * background failures are left out (see `addFailure`).
    */
   readonly failures: Int32Array;
-  /** For each clock, the number of `ScheduledOutages` in progress. */
+  /**
+   * For each clock, the number of scheduled outages in progress, such as host maintenance (see
+   * `ScheduledOutages`).
+   */
   readonly scheduled: Int32Array;
   /**
-   * How far the services' data is from being fully replicated (see `copyLevel` in strata.ts), in a
-   * one-element array. One value suffices, because a model with data has only one clock.
+   * How far the services' data is from being fully replicated (see `missingCopiesRank` in strata.ts), in a
+   * one-element array. One value suffices, because a model with data has only one active clock.
    */
   readonly copyLevel: Int32Array;
   /** For each clock, the class of the first failure counted in `failures`. */

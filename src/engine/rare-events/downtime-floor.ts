@@ -5,8 +5,8 @@ import { DOWNTIME_FLOOR, negligibleDowntime } from "../../statistics/nines.ts";
 import { YEAR } from "../../text/units.ts";
 
 /**
- * Returns the largest mean downtime, in seconds per year, that cannot miss any of a service's SLOs on
- * downtime, by Markov's inequality. It is Infinity if there is no such SLO.
+ * Returns the largest mean downtime, in seconds per year, at which Markov's inequality guarantees that a
+ * service meets all its downtime SLOs. Returns Infinity if it has no such SLO.
  */
 export function allowedDowntime({ objective, yearly = [], budgets = [] }: ServiceObjectives): number {
   return Math.min(

@@ -21,15 +21,18 @@ import { BRANCHES_MIN, MAX_OVERSAMPLING } from "./tuning.ts";
 /** The cells of a plan. A cell pairs a stratum with a class of failures. */
 interface PlanCells {
   readonly strata: Strata;
-  /** The natural failures per replication in each cell, or 0 if none may be injected there. */
+  /**
+   * The expected number of natural failures per replication in each cell, or 0 if no failure may be injected
+   * in that cell.
+   */
   readonly expected: Float64Array;
-  /** The events that one branch in each cell takes. */
+  /** For each cell, the cost of one branch, in simulated events. */
   readonly cost: Float64Array;
   /** Whether each class can destroy disks. */
   readonly destructive: readonly boolean[];
 }
 
-/** Returns whether each of the `sources` of `model` can destroy disks. */
+/** Returns, for each failure class in `sources`, whether any of its members can destroy disks. */
 export function destructiveClasses(model: Model, sources: readonly SourceClass[]): boolean[] {
   const { firstCommonCause, firstDiskLoss, firstBadChange } = new SourceNumbers(model);
   const destroys = (process: number): boolean => model.processes[process].diskLoss > 0;
@@ -42,10 +45,10 @@ export function destructiveClasses(model: Model, sources: readonly SourceClass[]
 }
 
 /**
- * Returns `branches` plus extra branches for exploration, within a budget of `events`, for a plan with deep
- * strata. A third of the budget is spread as it would be over shallow strata, and a third evenly over the
- * individual cells. The last third goes to the cells that destroy disks while other disks are destroyed or
- * copies of data are missing.
+ * Returns `branches` plus extra branches for exploration that cost at most `events`, for a plan with deep
+ * strata (see `Strata.isDeep`). A third of that budget is spread as if the strata were not deep, and a third
+ * evenly over the individual cells. The last third goes to failures that destroy disks, either as the first
+ * failure, after another such failure, or while copies of data are missing.
  */
 export function withExploration(branches: Float64Array, cells: PlanCells, events: number): Float64Array {
   const { strata, expected, cost, destructive } = cells;
@@ -88,8 +91,9 @@ export function withExploration(branches: Float64Array, cells: PlanCells, events
 }
 
 /**
- * Pools the deep cells into the cells that shallow strata would have, and spreads `events` evenly over those.
- * Returns the branches of each deep cell, in proportion to its natural failures within its pool.
+ * Merges the cells of deep strata into the coarser cells that the model would have without deep strata, and
+ * spreads `events` evenly over these pools. Returns the number of branches for each original cell, in
+ * proportion to its share of its pool's natural failures.
  */
 function pooledShares({ strata, expected, cost }: PlanCells, events: number): Float64Array {
   const { classes } = strata;
@@ -114,8 +118,8 @@ function pooledShares({ strata, expected, cost }: PlanCells, events: number): Fl
 }
 
 /**
- * Returns the `candidates` whose number of simultaneous failures is within the largest depth that a budget of
- * `events` can explore, at `BRANCHES_MIN` branches per cell.
+ * Returns the cells in `candidates` that a budget of `events` can explore at `BRANCHES_MIN` branches each.
+ * Cells are added one whole depth (see `stratumDepth`) at a time, and those of depth 0 are always included.
  */
 function affordable(candidates: readonly number[], { strata, cost }: PlanCells, events: number): number[] {
   const depthOf = (cell: number): number => stratumDepth(Math.floor(cell / strata.classes), strata);
@@ -129,7 +133,8 @@ function affordable(candidates: readonly number[], { strata, cost }: PlanCells, 
 }
 
 /**
- * Returns whether the `frequencies` of a plan explore a stratum in which the pilot has injected nothing yet.
+ * Returns whether a plan with these `frequencies` would inject failures in a stratum in which a failure is in
+ * progress and the pilot has injected none yet.
  */
 export function exploresNewStratum(pilot: PilotStatistics, frequencies: Float64Array): boolean {
   const { classes, exposure, branches, replications } = pilot;

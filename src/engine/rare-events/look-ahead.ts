@@ -9,14 +9,17 @@ import type { BranchClocks } from "./branch-clocks.ts";
 import { sectorsOf } from "./sectors.ts";
 import { CHECKS_PER_HALVING } from "./tuning.ts";
 
-/** The services that a branch of `weight` leaves degraded at `time`. */
+/**
+ * The services that a finished branch leaves degraded at `time`, in seconds. `weight` is the branch's weight,
+ * scaled up to cover the branches that are not checked.
+ */
 export interface ResidualDegradation {
   readonly services: readonly number[];
   readonly time: number;
   readonly weight: number;
 }
 
-/** Checks the branches of one replication. */
+/** Checks whether the branches of one replication leave services degraded a day after they end. */
 export class LookAhead {
   /** For each service, the total weight of the branches that left it degraded. */
   readonly leftDegraded: Float64Array;
@@ -33,14 +36,14 @@ export class LookAhead {
     this.leftDegraded = new Float64Array(simulation.context.model.services.length);
   }
 
-  /** Notes the state of the nominal path, from which a branch is about to start. */
+  /** Records which services are not degraded. Call this just before a branch starts from the nominal path. */
   leaveNominalPath(): void {
     this.healthy = [...this.leftDegraded.keys()].filter((service) => !this.isDegraded(service));
   }
 
   /**
-   * Returns the services in `sectors` that the branch that has just ended leaves degraded a day later.
-   * Returns undefined if there are none, or if this branch is not checked.
+   * Checks the branch that has just ended, and returns the services in `sectors` that are still degraded a
+   * day later. Returns undefined if there are none, or if this branch is not checked.
    */
   checkBranch(sectors: readonly number[]): ResidualDegradation | undefined {
     const { model, engine, parts, path } = this.simulation.context;
@@ -62,8 +65,8 @@ export class LookAhead {
   }
 
   /**
-   * Adds the weight of `leftover` to `leftDegraded` for each of its services that would not be degraded
-   * without the branch. The current path must be the branch's parent.
+   * Adds a branch's `weight` to `leftDegraded` for each of `services` that would not be degraded at `time`
+   * without the branch. Call this after rolling back to the branch's parent.
    */
   checkParent({ services, time, weight }: ResidualDegradation): void {
     const anyway = this.degradedAt(time, services);

@@ -34,7 +34,10 @@ const FIELDS: readonly string[] = [
   "diskLoss",
 ] satisfies (keyof Process)[];
 
-/** Returns whether `model` is one sector of bare hosts and domains that fail at constant rates. */
+/**
+ * Returns whether `model` is memoryless: it has a single sector, no instances, and only failures that occur
+ * at constant rates and leave no state after their repair.
+ */
 export function isMemoryless(model: Model): boolean {
   return (
     Object.entries(model).every(
@@ -45,7 +48,7 @@ export function isMemoryless(model: Model): boolean {
         process.lifetime.kind === EXPONENTIAL &&
         Object.entries(process).every(([key, value]) => value === undefined || FIELDS.includes(key)),
     ) &&
-    // A ride-through reserve is memory too, because a battery can still be empty after the repair.
+    // A ride-through reserve is state that outlasts a repair, because a battery can still be empty afterward.
     [...model.hosts, ...model.domains].every(({ requirements }) =>
       requirements.every(({ after }) => !after),
     ) &&

@@ -1,6 +1,6 @@
 /**
- * Measures how close the services with a primary are to a loss of data, for the strata of importance
- * sampling.
+ * Measures how close the services that have a primary are to losing data. Importance sampling uses the result
+ * to choose the stratum (strata.ts).
  */
 import type { DataServices } from "../mechanisms/failover/data-services.ts";
 import type { PrimaryRole } from "../mechanisms/failover/role.ts";

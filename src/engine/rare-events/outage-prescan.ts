@@ -1,7 +1,8 @@
 /**
- * Scans for the outages that a model's failures can cause, so that a plain run can tell which of them it has
- * missed. The prescan forces each class of failure in the model's structure: alone, during planned work and
- * on top of other failures. Its weights are then scaled to the failure rates of any design of that structure.
+ * Scans for the outages that a model's failures can cause, so that a plain Monte Carlo run can tell which
+ * ones it has missed. The prescan simulates the model without its failure rates (see `structureOf`), and
+ * forces each class of failure alone, during planned work and on top of other failures. Its weights can then
+ * be scaled to any design that has the same structure.
  */
 import { isExponential, isNever, mean } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";
@@ -33,14 +34,20 @@ export interface PrescannedOutage {
   readonly seconds: number;
   /** The expected number of such outages per replication. */
   readonly weight: number;
-  /** The forced failures that led to it, as `SourceNumbers` numbers them. */
+  /** The sources of the forced failures that led to the outage, as indices defined by `SourceNumbers`. */
   readonly sources: readonly number[];
 }
 
-/** A fixed seed makes the result depend on the structure alone. Changing its text would change results. */
+/**
+ * The prescan's seed. It is fixed so that the result depends only on the model's structure. Changing this
+ * string would change results.
+ */
 const SEED = "outage survey";
 
-/** Prescans `structure`, which must come from `structureOf`. */
+/**
+ * Forces each class of failure in `structure` and returns the outages that follow. `structure` must come from
+ * `structureOf`.
+ */
 export function prescanOutages(structure: Model): PrescannedOutage[] {
   const prescan = new Prescan(structure);
   return prescan.hasClasses ? prescan.run() : [];
@@ -100,9 +107,9 @@ class Prescan {
   }
 
   /**
-   * Returns the outages of further rounds that force overlapping failures. Each round finds the states in
-   * which the next can force one more failure. If the budget allows only the first round, as in a large
-   * model, its outages are returned.
+   * Runs further rounds that force overlapping failures, and returns their outages. Each round discovers
+   * states in which the next round can force one more failure. If the budget allows no further round, as in a
+   * large model, returns the outages of `first`.
    */
   private outagesWithOverlaps(singles: BranchPlan, first: Round): PrescannedOutage[] {
     if (!this.canRepeat(first)) return first.outages;
@@ -136,7 +143,10 @@ class Prescan {
     return plan;
   }
 
-  /** Extends `singles` to the states with planned work or failures in progress that `round` has reached. */
+  /**
+   * Returns a copy of the plan `singles` that also forces failures during planned work and on top of other
+   * failures, in every such state that the given round reached.
+   */
   private overlapsPlan(singles: BranchPlan, { statistics }: Round): BranchPlan {
     const { classes } = this.simulation;
     const { exposure } = statistics;
@@ -153,7 +163,10 @@ class Prescan {
     return { ...singles, frequencies };
   }
 
-  /** Repeats `round` for each rare failure on demand that cannot be forced, with a raised chance. */
+  /**
+   * Returns the outages of extra rounds that raise the probability of a rare failure on demand that cannot be
+   * forced, one kind at a time. The weights are scaled back to the real probability.
+   */
   private outagesAfterRareDraws(plan: BranchPlan, round: Round): PrescannedOutage[] {
     return rareFailuresOnDemand([round.statistics.probed!], 1).flatMap(({ raised }) => {
       // A round expects only three such failures, so one prescan in twenty would see none if it ran a single
@@ -200,7 +213,10 @@ class Prescan {
   }
 }
 
-/** Returns the branches per round that reach every member of a class over the rounds of a prescan. */
+/**
+ * Returns the desired number of branches per round for a class: one per member, but at least
+ * `OUTAGE_PRESCAN.branches`.
+ */
 function wantedBranches({ members }: SourceClass): number {
   return Math.max(OUTAGE_PRESCAN.branches, members.length);
 }

@@ -1,7 +1,7 @@
 /**
  * Adaptive importance sampling: learns how often to inject each type of failure into a copy of the
  * simulation. It runs rounds of a few pilot replications, and each round uses the rates learned from all
- * earlier ones. It stops once more tuning would cost too much beside the run itself. Effort is counted in
+ * earlier ones. It stops once more tuning would cost too much relative to the main run. Effort is counted in
  * events, so the result depends only on the model and the seed.
  */
 
@@ -75,7 +75,7 @@ export class PilotPlanner {
   private readonly hasPrior: boolean;
   private explorationsLeft = EXTRA_PILOT_ROUNDS.rounds;
   private extensionsLeft = PILOT_EXTENSION.rounds;
-  /** The budget for the branches of a replication in the latest planned round, in events. */
+  /** The number of events that each replication may spend on branches in the most recently planned round. */
   private roundEvents = 0;
   /**
    * A multiplier (1, 1/2, 1/4, ...) on the number of events spent simulating injected failures. It is below 1
@@ -109,7 +109,7 @@ export class PilotPlanner {
     this.roundsLeft = this.hasPrior ? rounds.slice(-1) : rounds;
   }
 
-  /** The predictions that follow from the rounds so far. */
+  /** A forecast of the variance and cost of plans, based on the pilot rounds so far. */
   get forecast(): PlanForecast {
     return new PlanForecast(this.model, this.pooled(), this.goal);
   }
@@ -123,7 +123,10 @@ export class PilotPlanner {
     return isMostlyBroken(this.statistics, this.model.horizon);
   }
 
-  /** For each service, the replications that a run needs to sample the rare placements that matter, or 0. */
+  /**
+   * For each service, the number of replications that a run needs to sample its harmful unlucky placements
+   * often enough, or 0 if it has none.
+   */
   get leastReplications(): number[] {
     const needs = this.model.services.map(() => 0);
     for (const { service, probability } of this.harmfulPlacements())
@@ -195,8 +198,8 @@ export class PilotPlanner {
   }
 
   /**
-   * Returns the cost, in events, of the number of branches that `BRANCHES_AFTER_FIRST_ROUND` asks for, at the mean cost
-   * of a branch in the first round.
+   * Returns the event budget for branches after the first round: the number of branches that
+   * `BRANCHES_AFTER_FIRST_ROUND` specifies, times the mean cost of a branch in the first round.
    */
   private firstEvents(): number {
     const { branches, events, nominalEvents } = this.statistics;
@@ -216,7 +219,10 @@ export class PilotPlanner {
     this.roundsLeft = [EXTRA_PILOT_ROUNDS.replications, ...this.roundsLeft];
   }
 
-  /** Returns whether another `round` costs little beside a run of the default size that follows `plan`. */
+  /**
+   * Returns whether to run the extra pilot `round`. The pilot must still be too uncertain, and its total cost
+   * must stay small relative to a default-precision run that follows `plan`.
+   */
   private isWorthExtending(
     forecast: PlanForecast,
     plan: BranchPlan,
@@ -241,8 +247,8 @@ export class PilotPlanner {
   }
 
   /**
-   * Returns the statistics of all rounds, plus those of the unlucky placements at their probability, with
-   * similar services averaged.
+   * Returns the combined statistics of all rounds and of the unlucky placements, which are weighted by their
+   * probability. Similar services are averaged, and `focus` is applied if it is set.
    */
   private pooled(): PilotStatistics {
     const pooled = pilotStatisticsFor(this.model, this.sources.length);
@@ -281,7 +287,8 @@ export class PilotPlanner {
 
   /**
    * Lowers `branchFraction` if fewer branches per replication, and more replications, give better precision
-   * for the same CPU time. `round` is the last one, and `final` is the plan with the full budget, `events`.
+   * for the same CPU time. `round` holds the statistics of the last pilot round, and `final` is the plan for
+   * the full budget of `events`.
    */
   private reduceBranches(
     round: readonly PilotStatistics[],

@@ -29,7 +29,10 @@ export interface PilotStatistics extends Strata {
    * The entries of `RecoveryTotals` follow.
    */
   readonly totals: Float64Array;
-  /** For each entry of `totals`, the sum of the squares of what each branch of a nominal path added to it. */
+  /**
+   * For each entry of `totals`, the sum of the squared contributions of the top-level branches, which start
+   * directly from a nominal path.
+   */
   readonly branchSquares: Float64Array;
   /**
    * The seconds spent in each system state, such as healthy or in maintenance, multiplied by the
@@ -62,7 +65,10 @@ export interface PilotStatistics extends Strata {
   readonly squares: readonly Float64Array[];
   /** The outcome of the latest replication, if that was a probe. */
   probed?: ProbeOutcome;
-  /** Set if a replication has drawn a failure on demand that is not forced. */
+  /**
+   * True if any replication made a random draw for a failure on demand that importance sampling does not
+   * force, whether or not the failure occurred.
+   */
   hasUnforcedDraws?: true;
 }
 
@@ -85,7 +91,7 @@ export function emptyPilotStatistics(services: number, strata: Strata, recoveryT
   };
 }
 
-/** Returns empty statistics for `model`, whose failures form `classes` classes. */
+/** Returns empty pilot statistics for `model`. `classes` is its number of failure classes. */
 export function pilotStatisticsFor(model: Model, classes: number): PilotStatistics {
   return emptyPilotStatistics(model.services.length, strataOf(model, classes), recoveryTotalCount(model));
 }
@@ -106,7 +112,10 @@ export function isMostlyBroken(
   return Math.max(...healthySeconds) < (replications * horizon) / 2;
 }
 
-/** Returns whether any service has rare outages. `means` are the `totals` of a pilot per replication. */
+/**
+ * Returns whether any service averages fewer than `RARE_OUTAGE_LIMIT` outages per replication. `means` holds
+ * a pilot's `totals` divided by its number of replications.
+ */
 export function hasRareOutages({ services: { length } }: Model, means: Float64Array): boolean {
   return means.subarray(length, 2 * length).some((count) => count < RARE_OUTAGE_LIMIT);
 }

@@ -9,7 +9,7 @@ import { Parts } from "../../model/parts.ts";
 import type { Part } from "../../model/services.ts";
 import { requirementsOfRunningInstances, singlePointsOfTerms, termsOf } from "../../model/structure/terms.ts";
 
-/** Hosts, domains and common causes, numbered by `Parts`, without duplicates. */
+/** A set of single points of failure: hosts, domains and common causes, as indices defined by `Parts`. */
 type Points = readonly number[];
 
 export class PlacementExposure {
@@ -19,9 +19,15 @@ export class PlacementExposure {
   private readonly unavailability: Float64Array;
   /** The common causes that strike each host or domain. */
   private readonly commonCauses = new Map<number, number[]>();
-  /** The single points of failure of domains and physical hosts, which no placement changes. */
+  /**
+   * For each domain and physical host, its cached single points of failure, which do not depend on the
+   * placement.
+   */
   private readonly fixed: Points[] = [];
-  /** The single points of failure of the other components under the current placement. */
+  /**
+   * For each nested host, quorum group and service, its cached single points of failure under the current
+   * placement.
+   */
   private readonly placed = new Map<number, Points>();
   private hostOf: Int32Array = new Int32Array(0);
 

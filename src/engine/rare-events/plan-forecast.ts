@@ -32,8 +32,8 @@ import {
  */
 export interface PlanGoal {
   /**
-   * Whether a downtime below its floor (`negligibleDowntimeForSlo`) needs only the absolute precision that a
-   * downtime at the floor would need, instead of the same relative precision.
+   * Whether to relax the target for a service whose downtime is below its floor (`negligibleDowntimeForSlo`).
+   * The allowed error is then relative to the floor instead of to the downtime.
    */
   readonly hasFloors?: boolean;
   /**
@@ -52,8 +52,8 @@ export class PlanForecast {
   private readonly isWary: boolean;
   private readonly isCoarse: boolean;
   /**
-   * For each service, the downtime below which it needs no further precision, or 0 if it has no such floor.
-   * It is summed over all replications of the pilot.
+   * For each service, the downtime in seconds below which its estimate needs no further precision, or 0 if it
+   * has no such floor. Like `pilot.totals`, it is a total over all pilot replications.
    */
   private readonly floors: readonly number[];
 
@@ -91,15 +91,16 @@ export class PlanForecast {
   }
 
   /**
-   * Returns the largest relative variance that branching adds to a replication's downtime of any service. It
-   * is Infinity if the pilot cannot tell: a service was never down, or data losses and breaches matter. The
-   * exception is a run with uncertain parameters, whose many replications make up for fewer branches.
+   * Returns the relative variance that branching adds to one replication's downtime, for the service where it
+   * is largest. Returns Infinity if the pilot cannot predict it, because a service was never down or the
+   * model has data, an RTO or an RPO. A run with uncertain parameters still gets a finite value, because its
+   * many replications make up for fewer branches.
    */
   private variance(plan: Pick<BranchPlan, "frequencies">): number {
     const { model, pilot } = this;
     const { length } = model.services;
-    // If the minimum number of replications is enough for every SLO, the services without an SLO do not
-    // enlarge the plan either.
+    // If every service with an SLO is below its floor (`isNegligible`), the services without an SLO are
+    // ignored, so that they do not enlarge the plan.
     const totals = pilot.totals
       .slice(0, length)
       .map((total, service) => Math.max(total, this.floors[service] || (this.isNegligible ? Infinity : 0)));
@@ -113,8 +114,8 @@ export class PlanForecast {
   }
 
   /**
-   * The largest ratio of downtime to floor among the services with an SLO. It is Infinity if there is no such
-   * service, if one has no floor, or if data losses and breaches matter.
+   * The largest ratio of downtime to floor among the services with an SLO. It is Infinity if no service has
+   * an SLO, if a service with an SLO has no floor, or if the model has data, an RTO or an RPO.
    */
   get floorRatio(): number {
     const ratios = this.model.services.flatMap((service, i) => {
@@ -135,7 +136,7 @@ export class PlanForecast {
     return this.variance({ frequencies }) / replications;
   }
 
-  /** Returns the replications with which `plan` reaches the default precision for every service. */
+  /** Returns the number of replications that `plan` needs to reach the target precision for every service. */
   replications(plan: BranchPlan): number {
     const least = this.model.unknowns === undefined ? REPLICATIONS_MIN : SAMPLE_HALF_COUNT;
     return Math.max(
@@ -150,8 +151,9 @@ export class PlanForecast {
   }
 
   /**
-   * Returns the factor, at most 1, to which `plan` is scaled for a run of the default size. The branches keep
-   * a cost near that of the nominal path, so a run to any precision stays efficient.
+   * Returns the factor, at most 1, by which to scale the rates of `plan` for a run to the target precision.
+   * It never makes the branches much cheaper than the nominal path, so that a run to any precision stays
+   * efficient.
    */
   scaleOf(plan: BranchPlan): number {
     const share = this.isNegligible || this.isCoarse ? SMALL_BRANCH_SHARE : 1;

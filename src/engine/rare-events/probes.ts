@@ -22,7 +22,10 @@ import {
 } from "./tuning.ts";
 import type { DrawTally, RaisedChance } from "./unforced-draws.ts";
 
-/** A pilot replication that searches for lasting effects. One without any setting is a baseline. */
+/**
+ * The settings of a probe, a pilot replication that searches for lasting effects. A probe with no settings is
+ * a baseline, with which the other probes are compared.
+ */
 export interface Probe {
   /** A failure that is added to the nominal path, as if it had occurred naturally. */
   readonly failure?: { readonly source: number; readonly time: number };
@@ -32,13 +35,18 @@ export interface Probe {
 }
 
 export interface ProbeOutcome {
-  /** The replication's totals in the order of `PilotStatistics.totals`, with all degraded times. */
+  /**
+   * The replication's totals in the order of `PilotStatistics.totals`. They include every service's degraded
+   * time, even if no SLO limits it.
+   */
   readonly totals: Float64Array;
   /** The names of the classes that failed on the nominal path. */
   readonly failed: readonly string[];
   /** For each service, the total weight of the branches that left it degraded, if the probe looks ahead. */
   readonly leftDegraded: Float64Array;
-  /** The draws of failures on demand that are not forced, by kind. */
+  /**
+   * For each kind of failure on demand that is not forced, its expected numbers of failures in this probe.
+   */
   readonly draws?: ReadonlyMap<string, DrawTally>;
 }
 
@@ -51,7 +59,10 @@ export interface ProbedClass {
   readonly outcomes: readonly ProbeOutcome[];
 }
 
-/** Returns the timed classes that the shortest run may not see on its nominal paths. */
+/**
+ * Returns the failure classes that are so rare that a run of the minimum length may never see them occur
+ * naturally. Failures on demand are excluded.
+ */
 export function rareClasses(model: Model): SourceClass[] {
   return sourceClasses(model).filter(
     ({ odds, sectorRate }) =>
@@ -81,9 +92,9 @@ export function degradedTimeIndex({ services }: Model, service: number): number 
 }
 
 /**
- * Returns the effects that the `probed` classes add to the `baselines`. `downtimes` holds the pilot's mean
- * downtime of each service. A baseline in which a class with such an effect failed by chance would make
- * every effect look like noise, so it is left out.
+ * Returns the lasting effects of the `probed` classes, found by comparing their probes with the `baselines`.
+ * `downtimes` holds the pilot's mean downtime of each service. A baseline is left out if a harmful class
+ * failed in it by chance, because it would make every effect look like noise.
  */
 export function probedEffects(
   model: Model,
@@ -156,8 +167,9 @@ export function meanWithErrorMargin(values: readonly number[]): number {
 
 /**
  * Returns an effect for each service that the branches of `outcomes` left degraded, unless the `known`
- * effects explain most of that. Each degradation can last for the rest of the horizon, which is half of the
- * observed time on average. The bound is the whole of it, to allow for the error of the few probes.
+ * effects already explain most of that degraded time. A degradation can last until the horizon, which is half
+ * of the observed time on average. The effect uses the whole observed time as its bound, to allow for the
+ * sampling error of the few probes.
  */
 export function residualDegradationEffects(
   model: Model,

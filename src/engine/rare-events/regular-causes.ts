@@ -7,9 +7,9 @@ import type { Model } from "../../model/model.ts";
 import { YEAR } from "../../text/units.ts";
 
 /**
- * Returns a failure probability for each of `Model.causes` that has wear-out or follows a calendar: per
- * component over a year (or the horizon, if longer), per rollout, or per scheduled demand. Other causes have
- * 0.
+ * Returns a failure probability for each entry of `Model.causes`, which is 0 unless the cause has wear-out or
+ * follows a calendar. For wear-out, it is the probability per component over a year, or over the horizon if
+ * that is longer. Otherwise it is the probability per rollout or per scheduled demand.
  */
 export function nonPoissonFailureChances(model: Model): number[] {
   const { causes, processes, commonCauses, badChanges, operatorErrors, horizon } = model;

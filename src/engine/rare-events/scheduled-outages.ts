@@ -22,9 +22,14 @@ export class ScheduledOutages extends Listener {
   private readonly count: OutageCounter;
   private readonly causes: ReadonlySet<number>;
   private readonly sectorsOfPart: readonly (readonly number[])[];
-  /** For each component, followed by each failure process, 1 during a scheduled outage. */
+  /**
+   * Holds 1 for each component or failure process that is in a scheduled outage. The components come first.
+   */
   private readonly isOut: Uint8Array;
-  /** The first of two timers for each scripted event, which begin and end its lead time. */
+  /**
+   * The index of the first in a block of timers, two per scripted event. They begin and end the event's lead
+   * time (see `leadTime`).
+   */
   private readonly timer: number;
 
   constructor(context: Context, causeOf: (incident: number) => number, count: OutageCounter) {
@@ -50,8 +55,8 @@ export class ScheduledOutages extends Listener {
   }
 
   /**
-   * Starts a replication. A scripted event does not wait for repairs, so the lead time before each event also
-   * counts as a scheduled outage.
+   * Schedules the lead time of each scripted event for a new replication. That time counts as a scheduled
+   * outage, because a failure that begins in it may still be unrepaired when the event occurs.
    */
   begin(): void {
     const { model, engine } = this.context;
@@ -88,7 +93,10 @@ export class ScheduledOutages extends Listener {
       this.count(this.sectorsOfPart[parts.ownerOf(model.processes[process])], isFailed ? 1 : -1);
   }
 
-  /** Updates an entry of `isOut`, and returns whether it has changed. */
+  /**
+   * Sets `isOut[index]` to `isDown`, and returns whether it changed. An outage is ignored unless the current
+   * incident has one of the scheduled `causes`.
+   */
   private changes(index: number, isDown: boolean): boolean {
     if (this.isOut[index] === Number(isDown)) return false;
     if (isDown && !this.causes.has(this.causeOf(this.context.engine.queue.incident))) return false;
@@ -98,7 +106,8 @@ export class ScheduledOutages extends Listener {
 }
 
 /**
- * Returns how long before a given moment most of the failures that are then in progress began, in seconds.
+ * Returns the lead time of scripted events, in seconds. Most failures that are in progress at an event began
+ * within this time before it.
  */
 function leadTime(classes: readonly SourceClass[]): number {
   const timed = classes.filter(({ odds }) => odds === undefined);

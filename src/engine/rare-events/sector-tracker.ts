@@ -1,6 +1,7 @@
 /**
- * Decides which sector's weight applies to each result. A service can need clusters in several sectors, and
- * each of its outages then belongs to the sector of the component whose change began it.
+ * Decides which sector's importance-sampling weight applies to each result. A service can need clusters in
+ * several sectors. Each of its outages then belongs to the sector of the component whose change of state
+ * started the outage.
  */
 import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
@@ -10,8 +11,8 @@ import type { Sectors } from "./sectors.ts";
 export class SectorTracker extends Listener {
   private readonly firstService: number;
   /**
-   * For each component, common cause and cluster, the first of its sectors, whose weight applies to its
-   * failures.
+   * For each component, common cause and cluster, its home sector (the first in `Sectors.ofPart`). That
+   * sector's weight applies to its failures.
    */
   private readonly home: Int32Array;
   /** The component of each failure process. */

@@ -1,6 +1,7 @@
 /**
- * Pools the pilot statistics of services that differ only by their sector, such as the APIs of 80 alike
- * clusters. Each has few branches in a pilot, and a plan for the worst of them would follow the noise.
+ * Pools the pilot statistics of services that differ only by their sector, such as the APIs of 80 identical
+ * clusters. Each service gets few branches in a pilot, so a plan tuned for the worst one would be fitted to
+ * noise.
  */
 import type { Model } from "../../model/model.ts";
 import { Parts } from "../../model/parts.ts";
@@ -12,8 +13,8 @@ import { sectorsOf } from "./sectors.ts";
 import { maskNumbersInName, sourceClasses } from "./source-classes.ts";
 
 /**
- * Returns the groups of services whose names differ only in numbers, and whose sectors are different but have
- * the same rates of their own failures.
+ * Returns the groups of similar services. The services of a group have names that differ only in numbers, and
+ * are in different sectors that have the same rates of unshared failures.
  */
 export function similarServices(model: Model): number[][] {
   const { names, ofPart } = sectorsOf(model);

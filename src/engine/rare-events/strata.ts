@@ -12,13 +12,22 @@ import { DEEP_STATISTICS_MAX } from "./tuning.ts";
 
 /** The stratum in which nothing is failed or in maintenance. */
 export const UNDISTURBED = 0;
-/** The stratum in which no failure is counted, but one of the `ScheduledOutages` is in progress. */
+/**
+ * The stratum in which no failure is counted, but a scheduled outage, such as host maintenance, is in
+ * progress (see `ScheduledOutages`).
+ */
 export const IN_MAINTENANCE = 1;
 /** The first of the strata in which a failure is in progress. */
 export const FIRST_FAILURE_STRATUM = 2;
-/** All states with at least this many simultaneous failures count as having this many. */
+/**
+ * The cap on the number of simultaneous failures that the strata distinguish. States with more count as
+ * having this many.
+ */
 const MAX_FAILURES = 4;
-/** All states with at least this many missing copies of a service's data count as having this many. */
+/**
+ * The cap on the number of missing copies of a service's data that the strata distinguish. States with more
+ * count as having this many.
+ */
 const MAX_MISSING = 3;
 /** For each value of `missingCopiesRank`, the number of copies of the data that are missing. */
 const MISSING_AT_LEVEL: readonly number[] = [0, 1, 1, 2, 2, 2, 3, 3, 3, 3];
@@ -33,9 +42,10 @@ export interface Strata {
   /** The number of failure classes. */
   readonly classes: number;
   /**
-   * Whether the strata of several failures also depend on the class of the first, and states with missing
-   * copies of data have their own. A loss of data can take a chain of rare failures, which would get hardly
-   * any branches in a stratum shared with routine ones.
+   * Whether the model uses the finer, "deep" layout. In it, strata with several failures are also split by
+   * the class of the first failure, and states with missing copies of data get separate strata. A data loss
+   * can take a chain of rare failures, which would get hardly any branches in a stratum shared with routine
+   * failures.
    */
   readonly isDeep?: boolean;
 }
@@ -78,7 +88,10 @@ export function stratumAfter(failures: number, first: number, { classes, isDeep 
   return FIRST_FAILURE_STRATUM + (isDeep || more === 0 ? more * classes + first : classes + more - 1);
 }
 
-/** Returns the class of the first failure in a stratum that has one failure in progress, or is deep. */
+/**
+ * Returns the class of the first failure in `stratum`. A failure must be in progress in that stratum, and
+ * exactly one unless the strata are deep.
+ */
 export function firstFailureClassOf(stratum: number, { classes }: Strata): number {
   return (stratum - FIRST_FAILURE_STRATUM) % classes;
 }
@@ -113,7 +126,8 @@ export function stratumDepth(stratum: number, strata: Strata): number {
 }
 
 /**
- * Returns the position of a deep stratum among those with the same first class, or -1 if nothing has failed.
+ * Returns the layer of a deep stratum: its index among the `DEEP_LAYERS` strata that have the same class of
+ * first failure. Returns -1 if nothing has failed.
  */
 function layerOf(stratum: number, { classes }: Strata): number {
   return stratum < FIRST_FAILURE_STRATUM ? -1 : Math.floor((stratum - FIRST_FAILURE_STRATUM) / classes);

@@ -11,7 +11,7 @@ import { EXPECTED_STUCK_STARTS_MAX } from "./tuning.ts";
 /**
  * Returns the probability of a stuck start for each instance whose stuck starts are forced, and 0 for the
  * others. Instances of the smallest quorum groups, service requirements and nested clusters are chosen first.
- * `ofTimeout` selects the failure modes that follow a disk timeout.
+ * If `ofTimeout` is true, the probabilities are for a start after a disk timeout.
  */
 export function forcedStuckChances(model: Model, ofTimeout = false): number[] {
   const { hosts, instances, groups, clusters, quorums, services } = model;

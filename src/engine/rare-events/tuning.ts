@@ -22,8 +22,9 @@ export const MAX_BRANCHES_PER_DEMAND = 4;
 
 // branch-plan.ts
 /**
- * A class is not forced if there would be this many natural failures, or more, per forced one. The limit is
- * above 1 because forced failures are evenly spaced, so they give less variance than as many natural ones.
+ * Failures of a class are forced only if each forced failure stands for fewer than this many natural ones.
+ * The limit is above 1 because forced failures are evenly spaced, so they give less variance than the same
+ * number of natural ones.
  */
 export const MAX_WEIGHT_RATIO = 2;
 /**
@@ -31,7 +32,10 @@ export const MAX_WEIGHT_RATIO = 2;
  * simulation in which importance sampling injects an extra failure.
  */
 export const INITIAL_BRANCHES = 300;
-/** A model with more sectors than this gets proportionally more than `INITIAL_BRANCHES`. */
+/**
+ * The number of sectors that `INITIAL_BRANCHES` is meant to cover. A model with more sectors gets
+ * proportionally more initial branches.
+ */
 export const SECTORS_PER_INITIAL_SHARE = 8;
 /**
  * The assumed number of events needed to simulate the consequences of one failure that importance sampling
@@ -65,14 +69,14 @@ export const PLACEMENT_COST_IN_EVENTS = 1;
  */
 export const PRIOR_BRANCHES = 20;
 /**
- * In deep strata, the mean toward which an impact is shrunk may account for at most this share of a
- * statistic. The last failure of a rare chain would otherwise make the same failure look costly in every
- * common state.
+ * In deep strata, caps the prior mean toward which a cell's impact is shrunk (see `PRIOR_BRANCHES`), so that
+ * the prior accounts for at most this share of a statistic. Otherwise a failure that once completed a rare
+ * chain would look costly in every common state.
  */
 export const PRIOR_SHARE_MAX = 0.1;
 /**
- * The maximum factor by which a forcing rate that several models share may differ, in a deep stratum, from
- * the rate that a model's own pilot chose.
+ * In a deep stratum, an injection rate that several models share may differ by at most this factor from the
+ * rate that a model's own pilot chose.
  */
 export const SHARED_RATE_RATIO_MAX = 3;
 /**
@@ -114,7 +118,10 @@ export const EVENT_BUDGET = { base: 500_000, perNominalEvent: 10 };
 export const BRANCHES_PER_HALVING = 8;
 
 // crew-waits.ts
-/** Failures with fewer occurrences per replication than this may be missing from the shortest run. */
+/**
+ * A failure counts as rare if it occurs fewer than this many times per replication on average. A run of the
+ * minimum length may then miss it.
+ */
 export const RARE_FAILURES_PER_REPLICATION = 1 / 3;
 /**
  * A mean wait for a repair crew is negligible if it is less than this share of the crew's shortest mean
@@ -124,9 +131,9 @@ export const NEGLIGIBLE_WAIT = 0.01;
 
 // disturbances.ts
 /**
- * A failure is not counted as an additional one while another failure that is at least this many times as
- * rare is in progress. For example, a weekly host crash during a once-a-decade power outage leaves the count
- * at 1, so frequent failures do not hide rare ones.
+ * A new failure is not counted if the first failure in progress is at least this many times rarer. For
+ * example, a weekly host crash during a once-a-decade power outage leaves the count at 1, so frequent
+ * failures do not hide rare ones.
  */
 export const BACKGROUND_RATE_RATIO = 10;
 
@@ -155,12 +162,16 @@ export const BRANCHES_MIN = 0.5;
 // lasting-effects.ts
 /** An effect is negligible below this share of the service's downtime or degraded time. */
 export const NEGLIGIBLE_EFFECT = 0.02;
-/** The number of harmful natural failures that a run must expect before its interval covers their effect. */
+/**
+ * The number of natural failures with a lasting effect that a run must expect to see before its confidence
+ * interval accounts for that effect.
+ */
 export const HARMFUL_FAILURES_PER_RUN_MIN = 10;
 /**
- * The maximum expected failures per replication and sector of a class whose branches are followed to the
- * horizon. Following a class can overestimate its harm by a fraction of half that number. The higher limit,
- * `adopted`, applies to a class taken over from a similar model, to preserve common random numbers.
+ * A class's branches run until the horizon only if it has at most this many expected failures per replication
+ * and sector. Such branches can overestimate the class's harm, with a relative error of half its expected
+ * failures. The higher limit, `adopted`, applies to a class taken over from a similar model, to preserve
+ * common random numbers.
  */
 export const FOLLOWED_CLASS_FAILURES_MAX = { own: 0.02, adopted: 0.05 };
 
@@ -180,16 +191,17 @@ export const COPY_TRACKED_SERVICES_MAX = 16;
 
 // outage-prescan.ts
 /**
- * A prescan averages up to `rounds` replications, within `events` events of a small model. A round forces
- * each class `branches` times in each state, or once per member, and `deepFactor` times as often after two
- * failures. However large the model is, each class is forced `branchesMin` times.
+ * The size of a prescan. It averages up to `rounds` replications, and its budget is `events` events of a
+ * small model. In each state, a round aims to force each class `branches` times, or once per member if that
+ * is more, and `deepFactor` times as often after two failures. Whatever the budget, each class is forced
+ * alone at least `branchesMin` times.
  */
 export const OUTAGE_PRESCAN = { rounds: 4, events: 100_000, branches: 12, branchesMin: 3, deepFactor: 2 };
 
 // pilot-planner.ts
 /**
- * The replications in each round of the pilot. Each round reaches one more simultaneous failure. A model is
- * large if its nominal path costs more than `LARGE_MODEL_EVENTS` events of a small model.
+ * The number of replications in each round of the pilot. Each round reaches one more simultaneous failure.
+ * `deep` applies to models with deep strata, and `large` to other models that exceed `LARGE_MODEL_EVENTS`.
  */
 export const PILOT_ROUND_REPLICATIONS = { usual: [1, 2, 4], large: [1, 1, 2], deep: [2, 4, 12] } as const;
 /** A model counts as large if its nominal path costs more than this many events of a small model. */
@@ -200,19 +212,21 @@ export const LARGE_MODEL_EVENTS = 100_000;
  */
 export const BRANCHES_AFTER_FIRST_ROUND = { least: 100, perClass: 15 };
 /**
- * Configures the extra pilot rounds of a model that needs a long run. Each has `growth` times the branches of
- * the one before, and there are at most `rounds` of them. The whole pilot may cost at most `share` of a run
- * of the default size, and at most `events` events of a small model.
+ * Configures the extra pilot rounds of a model that needs a long run. There are at most `rounds` of them, and
+ * each has `growth` times the branch budget of the previous round. The whole pilot may cost at most the
+ * fraction `share` of a default-precision run, and at most `events` events of a small model.
  */
 export const PILOT_EXTENSION = { growth: 3, rounds: 3, share: 0.2, events: 4_000_000 };
 /**
- * A pilot has learned enough once its own estimates have this relative `variance`, and the outages that it
- * may have missed add at most the fraction `doubt` to the cost of the run.
+ * The pilot needs no extra rounds once two conditions hold. The relative variance of its own estimates is at
+ * most `variance`, and allowing for outages that it may have missed raises the run's predicted cost by at
+ * most the fraction `doubt`.
  */
 export const PILOT_STOPPING_LIMITS = { variance: 0.05, doubt: 0.3 };
 /**
- * Configures the extra rounds of a model with deep strata. Each round reaches one more simultaneous failure,
- * so they continue, up to `rounds`, until the budget reaches no new stratum.
+ * Configures the extra pilot rounds that explore deep strata, each with `replications` replications. Each
+ * round reaches one more simultaneous failure. They stop after `rounds` rounds, or once the plan would
+ * explore no new stratum.
  */
 export const EXTRA_PILOT_ROUNDS = { replications: 2, rounds: 4 };
 /**
@@ -223,8 +237,8 @@ export const EXTRA_PILOT_ROUNDS = { replications: 2, rounds: 4 };
 export const BRANCH_EVENT_BUDGET = { least: 50_000, perNominalEvent: 2 };
 /**
  * The shares of the budget that guard against harmful failures that the pilot has missed (see `Safeguards`).
- * These apply to the pilot's first rounds, and the next two constants to its further rounds and to the final
- * plan.
+ * `EARLY_SAFEGUARDS` applies to the pilot's initial rounds, `LATE_SAFEGUARDS` to the rounds that
+ * `PILOT_EXTENSION` adds, and `FINAL_SAFEGUARDS` to the final plan.
  */
 export const EARLY_SAFEGUARDS = { evenShare: 0.5, waryShare: 0.9 };
 export const LATE_SAFEGUARDS = { evenShare: 0.2, waryShare: 0.9 };
@@ -255,34 +269,41 @@ export const CANDIDATE_FRACTIONS = 6;
 export const RARE_OUTAGE_LIMIT = 0.3;
 
 // plan-forecast.ts
-/** The usual least number of replications in a run with a precision goal. */
+/** The default minimum number of replications in a run with a precision goal. */
 export const REPLICATIONS_MIN = 30;
 /** The relative variance (variance / mean^2) of a run's mean downtime at the default precision of ±5 %. */
 export const DEFAULT_TARGET_VARIANCE = 0.0006;
 /** The relative variance for which the plan of a sweep's design is sized. It corresponds to ±10 %. */
 export const SWEEP_TARGET_VARIANCE = 4 * DEFAULT_TARGET_VARIANCE;
-/** The largest share of the full budget for branches that a design of a sweep gets. */
+/**
+ * The largest fraction of the full branch budget (`BRANCH_EVENT_BUDGET`) that the plan for one design of a
+ * sweep may use.
+ */
 export const COARSE_BUDGET_SHARE = 0.4;
 /**
- * The factor by which systematic sampling is assumed to beat the independent sampling that the prediction
- * describes. Measured factors on the bundled scenarios range from 2 to 13.
+ * The assumed factor by which systematic (evenly spaced) sampling reduces the variance. The predicted
+ * variance assumes independent samples, so it is divided by this factor. Measured factors on the bundled
+ * scenarios range from 2 to 13.
  */
 export const SYSTEMATIC_SAMPLING_GAIN = 3;
 /**
- * Limits how far a plan is scaled down, which lets a run with a looser goal overshoot less. Reaching the
- * default precision may cost at most `cost` times as much as with the best size, and take at most
- * `replications`. With uncertain parameters, the limit is `withUnknowns`, which leaves a margin so that the
- * first pass of `SAMPLE_HALF_COUNT` replications suffices.
+ * Limits how far a plan is scaled down. A smaller plan lets a run with a loose precision goal overshoot it
+ * less. The scaled plan must reach the default precision within `replications` replications, and at no more
+ * than `cost` times the cost of the best plan size. With uncertain parameters, `withUnknowns` replaces
+ * `replications`, and leaves a margin so that the first pass of `SAMPLE_HALF_COUNT` replications suffices.
  */
 export const PLAN_SCALE_DOWN_LIMITS = { cost: 1.2, replications: 300, withUnknowns: 0.6 * SAMPLE_HALF_COUNT };
-/** The fewest events that the branches of a replication get, so that rare causes still appear. */
+/**
+ * A plan is never scaled down below this many branch events per replication, so that rare causes still
+ * appear.
+ */
 export const BRANCH_EVENTS_MIN = 2000;
 /**
- * The minimum cost of a replication's branches, as a share of the cost of its nominal path. It applies in a
- * sweep, or when the downtime is negligible.
+ * The lowest cost to which a replication's branches are scaled down, as a fraction of the cost of its nominal
+ * path. It applies in a sweep or when the downtime is negligible. Otherwise the fraction is 1.
  */
 export const SMALL_BRANCH_SHARE = 0.5;
-/** The factor between successive candidates for the size of a plan. */
+/** The factor by which a plan shrinks at each step of the search for its size. */
 export const SCALE_STEP = 0.8;
 
 // probes.ts
@@ -304,8 +325,8 @@ export const BASELINE_REPLICATIONS_MIN = 3;
 // regular-causes.ts
 
 /**
- * The failure probability p above which the error of a Poisson count matters. Such a count misstates the
- * chance of one failure by a fraction of p / 2.
+ * The failure probability p above which treating failures as a Poisson process causes a noticeable error.
+ * That approximation misstates the chance of a failure by a relative error of about p / 2.
  */
 export const POISSON_CHANCE_MAX = 0.04;
 
@@ -318,11 +339,15 @@ export const POISSON_CHANCE_MAX = 0.04;
 export const SCRIPTED_EVENT_LEAD_TIME = { repairs: 3, most: 7 * DAY };
 
 // source-classes.ts
-/** Members that fail this many times less often than another get their own class, so that they are probed. */
+/**
+ * A failure source gets a separate class if a similar source fails more than this many times as often. This
+ * ensures that probes test the rare source too.
+ */
 export const RARE_MEMBER_RATIO = 10;
 /**
- * An outage of at least `sectors` whole sectors is a mass outage. It costs about `perInstance` events for
- * each instance, and attribution multiplies that by the number of such groups of sectors.
+ * An outage of at least `sectors` whole sectors is a mass outage. Its assumed cost is `perInstance` events
+ * per affected instance. Attributing the downtime multiplies that cost by the number of affected sectors
+ * divided by `sectors`.
  */
 export const MASS_OUTAGE = { sectors: 8, perInstance: 2 };
 /**
@@ -347,8 +372,8 @@ export const DEEP_STATISTICS_MAX = 2_000_000;
 
 // stuck-starts.ts
 /**
- * The maximum expected number of stuck starts among a sector's instances whose stuck starts are forced, if
- * all of those instances restart.
+ * Limits how many of a sector's instances have their stuck starts forced. If all the chosen instances
+ * restart, at most this many may be expected to get stuck.
  */
 export const EXPECTED_STUCK_STARTS_MAX = 0.3;
 
@@ -362,8 +387,9 @@ export const EXPECTED_FAILURES_PER_PROBE = 3;
 
 // unlucky-placements.ts
 /**
- * The limits on the number of screened placements, and on the hosts and instances in all of them. Among few
- * hosts no placement is very rare, so `perPairOfHosts` is a further limit, which never goes below `least`.
+ * Limits the number of placements that are screened. `placements` caps it directly, and `components` caps the
+ * hosts and instances summed over all placements. With few hosts no placement is very rare, so it is also
+ * capped at `perPairOfHosts` times the squared host count, or at `least` if that is more.
  */
 export const PLACEMENT_SCREENING_LIMITS = {
   placements: 2000,
@@ -371,7 +397,10 @@ export const PLACEMENT_SCREENING_LIMITS = {
   perPairOfHosts: 5,
   least: 100,
 };
-/** A pilot run finds placements that have at least this probability without help. */
+/**
+ * Placements with at least this probability do not count as unlucky, because an ordinary pilot is likely to
+ * sample them.
+ */
 export const COMMON_PLACEMENT_PROBABILITY = 1 / 6;
 /** The rarest placements are ignored if together they account for less than this share of the downtime. */
 export const NEGLIGIBLE_SHARE = 0.02;
@@ -392,7 +421,7 @@ export const UNSEEN_OUTAGE_PRIOR = 0.1;
  */
 export const ASSUMED_CRITICAL_COMPONENTS = 2.5;
 /**
- * A pair of system state and failure class is assumed to hide no long outage once its branches should have
- * failed the critical components more than this many times.
+ * A pair of system state and failure class is assumed to hide no long outage once its branches are expected
+ * to have hit the critical components (see `ASSUMED_CRITICAL_COMPONENTS`) more than this many times.
  */
 export const HARMLESS_FAILURES_TO_RULE_OUT = 4;

@@ -11,7 +11,7 @@ import { RARE_MEMBER_RATIO } from "./tuning.ts";
 export interface UnforcedClass {
   /** The root cause, as reports name it. */
   readonly name: string;
-  /** The sources, as `SourceNumbers` numbers them. */
+  /** The failure sources in this class, as indices defined by `SourceNumbers`. */
   readonly members: readonly number[];
   /** The expected number of failures of all members per replication. */
   readonly failures: number;
@@ -34,7 +34,10 @@ export function unforcedClasses(model: Model): readonly UnforcedClass[] {
   return classes;
 }
 
-/** Returns the failure modes and then the common causes of `model`, as `SourceNumbers` numbers them. */
+/**
+ * Returns the failure processes of `model`, followed by its common causes converted to the same type. The
+ * indices match `SourceNumbers`.
+ */
 export function timedSources({ processes, commonCauses }: Model): FailureProcess[] {
   const shared = commonCauses.map(({ name, cause, interval, jointFailure, processes: [first] }) => ({
     ...processes[first],
@@ -75,7 +78,9 @@ export function expectedFailures(model: Model, process: FailureProcess): number 
   if (age !== undefined) return cumulativeHazard(lifetime, age, age + model.horizon);
   const period = Math.min(model.horizon, renewalPeriod(model, process));
   const first = aged === undefined ? chanceWithin(lifetime, period) : chanceOfBoth(lifetime, aged, period);
-  // Further failures are at most as likely as the first, and follow the mean lifetime in the long run.
+  // Estimate the failures per period as the geometric series `first / (1 - first)`, since each further
+  // failure is at most as likely as the first. Cap that at the long-run count from the mean lifetime, or at 1
+  // if that count is lower.
   const longRun = period / (mean(lifetime) + (aged === undefined ? 0 : mean(aged)));
   return (model.horizon / period) * Math.min(first / (1 - first), Math.max(1, longRun));
 }

@@ -10,27 +10,36 @@ import { maskNumbersInName } from "./source-classes.ts";
 
 /** The expected numbers of one kind of failure on demand in a replication. */
 export interface DrawTally {
-  /** The name of one such failure. */
+  /** The name of one failure of this kind, as an example. */
   readonly name: string;
   /**
    * The expected failures on the nominal path (`nominal`) and in the branches (`branched`), without weights.
    */
   nominal: number;
   branched: number;
-  /** The same failures, each multiplied by the weight of its path. */
+  /** The expected failures on all paths, each multiplied by the weight of its path. */
   weighted: number;
-  /** The weighted failures that raising the chance has added. */
+  /**
+   * The additional expected failures, weighted by path, that result from raising the probability (see
+   * `RaisedChance`).
+   */
   added: number;
 }
 
-/** A kind of failure on demand, as a key of `UnforcedDraws.tallies`, and the factor on its chance. */
+/**
+ * Tells a probe to multiply the probability of one `kind` of failure on demand by `factor`. `kind` is a key
+ * of `UnforcedDraws.tallies`.
+ */
 export interface RaisedChance {
   readonly kind: string;
   readonly factor: number;
 }
 
 export class UnforcedDraws {
-  /** Whether the current replication has drawn a failure on demand that is not forced. */
+  /**
+   * Whether the current replication has made a random draw for an unforced failure on demand, whether or not
+   * the failure occurred.
+   */
   hasAny = false;
   /** The tally of each kind of unforced failure on demand. Present only during a probe. */
   tallies: Map<string, DrawTally> | undefined;
@@ -38,7 +47,10 @@ export class UnforcedDraws {
   private names: readonly string[] | undefined;
   private readonly context: Context;
 
-  /** `classOf` is negative for the sources that are not forced. */
+  /**
+   * Hooks into the draws of `context.chances`. `classOf` gives each source's failure class, and is negative
+   * for the sources that are not forced.
+   */
   constructor(context: Context, classOf: Int32Array) {
     this.context = context;
     context.chances.adjust = (chance, subject, kind) =>

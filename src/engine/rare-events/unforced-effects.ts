@@ -14,7 +14,7 @@ import { EXPECTED_FAILURES_PER_PROBE, NEGLIGIBLE_EFFECT, RARE_FAILURES_PER_REPLI
 import { type UnforcedClass, unforcedClasses } from "./unforced-classes.ts";
 import type { DrawTally, RaisedChance } from "./unforced-draws.ts";
 
-/** An unforced source with its expected failures per replication, as `LastingEffect` defines them. */
+/** The fields of `LastingEffect` that name an unforced failure and say how often it occurs. */
 type UnforcedSource = Pick<LastingEffect, "unforced" | "failures" | "oversampling">;
 
 /**
@@ -26,7 +26,10 @@ export interface RareDraw {
   readonly raised: RaisedChance;
 }
 
-/** Returns the mean of one figure of the draws of `kind` per probe. */
+/**
+ * Returns the mean, over the probe `outcomes`, of the `DrawTally` field `figure` for one `kind` of failure on
+ * demand.
+ */
 export function meanDrawFigure(
   outcomes: readonly ProbeOutcome[],
   kind: string,
@@ -93,9 +96,9 @@ export function directEffects(
 }
 
 /**
- * Returns an effect for each service that the overlaps of an unforced class with other failures could harm.
- * The branches sample overlaps with forced failures if the class is frequent, but never those among unforced
- * ones. `direct` holds the effects of the class on its own.
+ * Returns an effect for each service that could be harmed when a failure of an unforced class overlaps with
+ * another failure. Branches sample overlaps with forced failures if the class is frequent, but never overlaps
+ * between two unforced failures. `direct` holds the effects of the class on its own.
  */
 export function overlapEffects(
   model: Model,

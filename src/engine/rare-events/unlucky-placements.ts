@@ -14,7 +14,10 @@ import {
   UNLUCKY_PLACEMENT_EXAMPLES,
 } from "./tuning.ts";
 
-/** The seed of the screened placements. Their replications only tune the run, and are then discarded. */
+/**
+ * The seed from which the screened placements are drawn. Replications with this seed only tune the run, and
+ * their results are discarded.
+ */
 export const SCREENING_SEED = "unlucky placements";
 
 /** A set of rare placements that are similarly bad for one service. */
@@ -22,7 +25,7 @@ export interface UnluckyPlacements {
   readonly service: number;
   /** The probability that a replication has such a placement. */
   readonly probability: number;
-  /** A few replications of `SCREENING_SEED` that have such a placement. */
+  /** The numbers of a few replications that have such a placement when run with `SCREENING_SEED`. */
   readonly replications: readonly number[];
 }
 
@@ -60,9 +63,8 @@ export function unluckyPlacements(model: Model): UnluckyPlacements[] {
 }
 
 /**
- * Returns the indices of the worst `exposures`: those that exceed the median by at least half of the largest
- * excess. The very largest excesses do not set that threshold if their sum is a negligible share of the
- * total.
+ * Returns the indices of the `exposures` that exceed the median by at least half of the largest excess. When
+ * finding the largest excess, outliers are skipped as long as they sum to a negligible share of all excesses.
  */
 function worstOf(exposures: readonly number[]): number[] {
   const descending = Float64Array.from(exposures).sort().reverse();

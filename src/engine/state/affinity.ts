@@ -25,7 +25,10 @@ export class Affinity {
     return group === NONE ? undefined : this.groups[group].instances;
   }
 
-  /** Returns the host on which a member of the group of `instance` was last started, or -1. */
+  /**
+   * Returns the host on which a member of the affinity group of `instance` was last placed, or -1 if none has
+   * been placed. The instance must be in a group.
+   */
   lastHostOf(instance: number): number {
     return this.lastHost[this.groupOf[instance]];
   }

@@ -152,16 +152,16 @@ export class HostSearch {
   private host = NONE;
   private score = EXCLUDED;
   /**
-   * The stored score of the best host so far if this search uses stored scores to break ties, and otherwise
-   * 0.
+   * The tie-break value of the best host so far. It is the host's score in the capacity index if `breaksTies`
+   * is set, and otherwise 0.
    */
   private tieBreak = 0;
   private readonly ranks: Pick<HostRanks, "isRandom"> | undefined;
   private breaksTies = false;
 
   /**
-   * If `ranks` orders the hosts randomly, a search with its own scoring function breaks ties by the hosts'
-   * stored scores.
+   * Creates a reusable host search. If `ranks` orders the hosts randomly, a search with a `weigh` function
+   * breaks ties by the scores stored in the capacity indexes.
    */
   constructor(ranks?: Pick<HostRanks, "isRandom">) {
     this.ranks = ranks;

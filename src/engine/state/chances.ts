@@ -1,13 +1,19 @@
 /**
- * Provides the probability of each failure on demand. A pilot replication can count the draws that importance
- * sampling does not force, and raise their probability.
+ * Provides the probability of each failure on demand, such as a failed failover. A pilot replication can
+ * intercept the draws that importance sampling does not force, to count them and raise their probability.
  */
 
-/** A source as `SourceNumbers` numbers it, or the name of a component that has no such number. */
+/**
+ * Identifies a failure on demand by its number in `SourceNumbers` or, if it has no number, by the name of the
+ * affected component.
+ */
 export type FailureOnDemandSource = number | string;
 
 export class OnDemandChances {
-  /** Returns the chance to use for one draw. `kind` describes the failure if `subject` is a name. */
+  /**
+   * An optional hook that replaces the probability of one draw. If `subject` is a name, `kind` is a prefix
+   * that describes the failure, such as "failed failover of".
+   */
   adjust: ((chance: number, subject: FailureOnDemandSource, kind: string) => number) | undefined;
 
   /**

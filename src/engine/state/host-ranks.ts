@@ -13,7 +13,10 @@ import type { Model } from "../../model/model.ts";
  */
 const MAX_TIE_BREAK = 1 / 0x40000000;
 
-/** Identifies one random order of the hosts. Undefined stands for the order in which they are listed. */
+/**
+ * The random key that determines the tie-breaking order of the hosts. Undefined means the order in which the
+ * scenario lists them.
+ */
 export type HostOrderKey = Int32Array | undefined;
 
 /**
@@ -26,7 +29,10 @@ export function hostOrderKey(seed: string, replication: number, attempt = 0): Ho
 
 export class HostRanks {
   private readonly nameHashes: Int32Array;
-  /** Two random words that identify the order, and a third that is 0 while the listed order applies. */
+  /**
+   * Three 32-bit integers. The first two hold the `HostOrderKey`. The third is 1 if the order is random, and
+   * 0 if the scenario's order applies.
+   */
   private readonly words: Int32Array;
 
   constructor(model: Model, arrays: StateArrays) {
@@ -34,19 +40,22 @@ export class HostRanks {
     this.words = arrays.int32(3);
   }
 
-  /** Whether the order is random rather than the one in which the hosts are listed. */
+  /** Whether ties between hosts are broken in random order instead of the scenario's order. */
   get isRandom(): boolean {
     return this.words[2] === 1;
   }
 
-  /** Switches to the order `draw`. Call `ClusterState.rankHosts` instead, which also updates the indexes. */
+  /**
+   * Switches to the host order that the key `draw` determines. Call `ClusterState.rankHosts` instead, which
+   * also updates the capacity indexes.
+   */
   use(draw: HostOrderKey): void {
     this.words[0] = draw?.[0] ?? 0;
     this.words[1] = draw?.[1] ?? 0;
     this.words[2] = draw === undefined ? 0 : 1;
   }
 
-  /** Returns the sort key of `host`, an integer from 0 to 2^30 - 1. The host with the lowest comes first. */
+  /** Returns the sort key of `host`, an integer from 0 to 2^30 - 1. Hosts with lower keys come first. */
   key(host: number): number {
     return this.isRandom ? this.hash(host) >>> 2 : host;
   }
@@ -70,7 +79,10 @@ export class HostRanks {
     return (mix(this.hash(host) + Math.imul(round + 1, 0x9e3779b9)) >>> 2) * MAX_TIE_BREAK * MAX_TIE_BREAK;
   }
 
-  /** Returns a number from 0 up to 1 that is random for each `host` and `round`, or 0 in the listed order. */
+  /**
+   * Returns a pseudorandom number in [0, 1) that is fixed for each pair of `host` and `round`. Returns 0 if
+   * the host order is not random.
+   */
   uniform(host: number, round: number): number {
     return this.tieBreak(host, round) / MAX_TIE_BREAK;
   }

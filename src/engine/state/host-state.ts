@@ -5,7 +5,10 @@ import type { Effect } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
 import { HOST_ABSENT, HOST_UP } from "./phases.ts";
 
-/** The agent that sends a host's heartbeats, if any does, such as the kubelet. */
+/**
+ * The flag in `deadAgents` for the platform's own host agent, such as the kubelet. On some platforms, this
+ * agent sends the host's heartbeats.
+ */
 export const PLATFORM_AGENT = 1;
 const VIRT_HANDLER = 2;
 

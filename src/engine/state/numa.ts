@@ -98,9 +98,9 @@ export class NumaNodes {
   }
 
   /**
-   * Returns whether `host` has the right kind of memory (regular or huge pages) for an instance of `group`,
-   * and a fitting NUMA node if the instance is NUMA-bound. The caller must check the capacity of the host as
-   * a whole.
+   * Returns whether `host` has enough free memory of the kind (regular or huge pages) that suits an instance
+   * of `group`, and a fitting NUMA node if the instance is NUMA-bound. The caller must check the capacity of
+   * the host as a whole.
    */
   fits(group: InstanceGroup, host: number): boolean {
     const { memory, hugePages } = this.model.hosts[host];
@@ -149,8 +149,8 @@ export class NumaNodes {
   }
 
   /**
-   * Reserves capacity on the best-fitting NUMA node of `host`, and returns that node. Falls back to node 0 if
-   * none fits, although placement never chooses such a host.
+   * Reserves capacity on the NUMA node of `host` that fits and has the most free cores, and returns that
+   * node. Falls back to node 0 if none fits, although placement never chooses such a host.
    */
   private reserveBestNode(group: InstanceGroup, host: number): number {
     const node = Math.max(0, this.nodeFor(group, host));

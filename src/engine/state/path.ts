@@ -27,7 +27,10 @@ export class CurrentSamplePath {
   private readonly weightNow: Float64Array;
   /** For each sector, 1 if its results count on this path. There are never more sectors than clusters. */
   private readonly counted: Uint8Array;
-  /** For each cluster, 1 if this branch skips its routine work, which cannot affect a counted sector. */
+  /**
+   * For each cluster, 1 if this branch skips the cluster's routine work, because that work cannot affect any
+   * sector whose results count.
+   */
   readonly idle: Uint8Array;
   private readonly branchNow: Int32Array;
   /**
@@ -91,7 +94,7 @@ export class CurrentSamplePath {
     this.counted[sector] = isCounted ? 1 : 0;
   }
 
-  /** Counts the results of `sectors` from now on, and of no others. */
+  /** From now on, counts only the results of `sectors` on this path. */
   countOnly(sectors: readonly number[]): void {
     this.weightChanging();
     this.counted.fill(0);

@@ -30,8 +30,8 @@ import { ClusterTotals } from "./totals.ts";
 
 export class ClusterState extends HostState {
   /**
-   * A one-element array with the number of backup systems (a kind of failure domain) that are working. The
-   * value is always 1 if the model has none.
+   * A one-element array with the number of working backup systems, which are modeled as failure domains. The
+   * value is always 1 if the model has no backup system.
    */
   readonly backups: Int32Array;
   /**
@@ -86,7 +86,10 @@ export class ClusterState extends HostState {
    * this is positive, the instance does no work on any host.
    */
   readonly faults: Int32Array;
-  /** For each instance, the number of its `faults` that are stuns. */
+  /**
+   * For each instance, how many of its `faults` are stuns: pauses, such as for a snapshot, after which the
+   * guest continues without a restart.
+   */
   readonly stuns: Uint8Array;
   /** Nonzero for each running instance that gets too little CPU or memory to work. */
   readonly starved: Uint8Array;
@@ -217,7 +220,10 @@ export class ClusterState extends HostState {
     this.hostChanged(host);
   }
 
-  /** Returns whether `more` instances would exceed the limit of `host`, counting incoming migrations. */
+  /**
+   * Returns whether adding `more` instances to `host` would exceed its cluster's `maxPerHost` limit. Incoming
+   * migrations count toward the limit.
+   */
   isFull(host: number, more = 1): boolean {
     const { maxPerHost } = this.model.clusters[this.model.hosts[host].cluster].placement;
     return this.countOn[host] + this.arriving.count(host) + more > maxPerHost;
@@ -239,9 +245,7 @@ export class ClusterState extends HostState {
     return instances;
   }
 
-  /**
-   * Returns the restart policy of `instance`: that of its group if set, and otherwise that of its cluster.
-   */
+  /** Returns the restart policy of `instance`. The group's policy, if set, overrides the cluster's. */
   recoveryOf(instance: number): GroupRecovery {
     const { recovery, cluster } = this.groupOf(instance);
     return recovery ?? this.model.clusters[cluster].recovery;
@@ -251,7 +255,7 @@ export class ClusterState extends HostState {
     return this.affinity?.membersOf(instance) !== undefined;
   }
 
-  /** Returns whether the platform itself restarts `instance` on another host after its own has failed. */
+  /** Returns whether the platform automatically restarts `instance` on another host when its host fails. */
   failsOver(instance: number): boolean {
     const group = this.groupOf(instance);
     return restartedElsewhereBy(group, this.model.clusters[group.cluster].recovery) === "automatic";
@@ -297,7 +301,8 @@ export class ClusterState extends HostState {
   }
 
   /**
-   * Moves `instance` to its migration target, keeping the reservation there and releasing that on the source.
+   * Moves `instance` to its migration target. It keeps the capacity reserved on the target, and releases the
+   * capacity on the source host.
    */
   switchToTarget(instance: number): void {
     const host = this.targetOf[instance];
@@ -353,7 +358,10 @@ export class ClusterState extends HostState {
     return this.freeShare(host) + this.ranks.tieBreak(host, this.countOn[host]);
   }
 
-  /** Sets the order in which hosts win ties. */
+  /**
+   * Sets the tie-breaking order of the hosts from the key `draw`, and updates their scores in the capacity
+   * indexes.
+   */
   rankHosts(draw: HostOrderKey): void {
     this.ranks.use(draw);
     if (this.hostOf.length === 0) return;

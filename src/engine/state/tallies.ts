@@ -17,8 +17,8 @@ const SPARSE_ITEMS_MAX = 32;
 export interface TallySize {
   readonly places: number;
   /**
-   * A number greater than the most items (such as instances) that the tally will ever hold, summed over all
-   * places (such as racks). It determines how much storage the tally gets.
+   * An exclusive upper bound on the total number of items (such as instances) in the tally, over all places
+   * (such as racks). It determines how much storage the tally gets.
    */
   readonly things: number;
   /**

@@ -1,6 +1,6 @@
 /**
- * Stores the rows of a timeline. It also adds the row of each event that needs no custom handler, because its
- * entry in table.ts describes it completely.
+ * Stores the rows of a timeline. It also records the events that are fully described by their entry in
+ * table.ts and so need no custom handler.
  */
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
@@ -122,8 +122,8 @@ export abstract class TimelineRows extends Listener {
   }
 
   /**
-   * Returns a copy of each incident's cause, for `restore`. The engine's snapshots already cover the rest of
-   * the timeline's state.
+   * Returns a copy of the list of incident causes, to pass to `restore`. The engine's snapshots already cover
+   * the rest of the timeline's state.
    */
   copy(): readonly number[] {
     return this.causes.slice();
@@ -152,7 +152,7 @@ export abstract class TimelineRows extends Listener {
     this.rows.columns.at[row] = at;
   }
 
-  /** Adds a row about the component `part` whose duration is `seconds`. */
+  /** Adds a row about the component `part`, and sets the row's duration to `seconds`. */
   noteLength(event: TimelineEvent, part: number, seconds: number): void {
     const row = this.add(event, part);
     this.rows.columns.duration_s[row] = seconds;
@@ -173,9 +173,8 @@ export abstract class TimelineRows extends Listener {
   }
 
   /**
-   * Records in the timeline that component `part` has left a state, such as being down, and how long the
-   * state lasted. Returns the new row's index. Entry `index` of `spans` has been timing the state, and is
-   * stopped.
+   * Ends the span `index` in `spans`, such as a period of downtime, and adds a row about the component `part`
+   * with the span's duration and incident. Returns the new row's index.
    */
   protected addEnd(event: TimelineEvent, part: number, spans: SpanTracker, index: number): number {
     const row = this.add(event, part, spans.incidentOf(index));

@@ -1,6 +1,6 @@
 /**
- * Declares the events of the timeline, with their stored names, their wording and their source. An event
- * whose entry has no `on` field is recorded through `Events.noted`, or by a handler in this folder if its row
+ * Declares each timeline event's stored name, its wording and the `Events` method that records it (`on`). An
+ * event without an `on` field is recorded through `Events.noted`, or by a handler in this folder if its row
  * needs more columns.
  */
 import type { Part } from "../../model/services.ts";
@@ -35,11 +35,14 @@ export interface EventPhrase {
    * defaults to its host.
    */
   readonly on?: string;
-  /** Whether the row belongs to the incident that took its subject down, instead of the current one. */
+  /**
+   * Whether the row is assigned to the incident that took the component down, instead of the incident being
+   * handled.
+   */
   readonly isPartOfLoss?: boolean;
   /** Whether the event reports that a service has gone down, is degraded or has recovered. */
   readonly isServiceState?: boolean;
-  /** Whether the duration of the row is an amount of lost writes. */
+  /** Whether the event is a data loss. The row's duration is then the period of writes that were lost. */
   readonly isDataLoss?: boolean;
 }
 
@@ -99,8 +102,8 @@ const PLAIN = { tone: "plain" } as const;
 const QUIET = { isQuiet: true } as const;
 
 /**
- * Marks an event that has no wording of its own. Where it is shown, its wording in `PHRASES` depends on the
- * row's detail.
+ * The table entry of an event whose wording depends on the row's "detail" column. If the event is shown,
+ * `PHRASES` holds its wording for each detail.
  */
 const BY_DETAIL = undefined;
 

@@ -34,7 +34,9 @@ const DETAIL_OF_WAIT = {
 export class Timeline extends TimelineRows {
   /** Tracks the periods in which the rollout of a change waits. */
   private readonly waits: SpanTracker;
-  /** The detail for the row of the quorum group that is about to go down or come up. */
+  /**
+   * The value for the "detail" column of the next row that reports a quorum group going down or coming up.
+   */
   private quorumDetail: (typeof QUORUM_DETAILS)[number] | undefined;
 
   private readonly failed: SpanTracker;
@@ -75,7 +77,8 @@ export class Timeline extends TimelineRows {
 
   override processFailed(process: number): void {
     const { owner, subject, effect, slow } = this.model.processes[process];
-    // A defragmentation, or a stun or disk stall of an instance, gets one row, which carries its duration.
+    // An etcd defragmentation, an instance stun (a pause, as for a snapshot) and an instance's disk stall
+    // each get one row with a duration, instead of separate failure and repair rows.
     if (isDefragmentation({ slow })) return;
     if (owner === "instance" && slow !== undefined) this.addPause("disk stalled", subject, slow.pause);
     if (owner === "instance" && effect !== undefined) return;

@@ -1,4 +1,7 @@
-/** Defines the parsed documents of a JSON or YAML file, and finds the position of a value in them. */
+/**
+ * Parses JSON input files into documents, and finds the position of a value in a JSON or YAML document for
+ * error messages.
+ */
 import { isNode, parseDocument } from "yaml";
 import { positionIn } from "../../text/csv.ts";
 import { type InputDocument, jsonDocuments } from "../../text/json/documents.ts";

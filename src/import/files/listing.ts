@@ -26,7 +26,7 @@ export interface Listing {
  */
 const LIST_KEYS = ["items", "results", "data"];
 
-/** Describes a value within an item for an error message, by its position and its path. */
+/** Returns the file position and the path of a value within `item`, as text for an error message. */
 type Locate = (item: RawMap, path: readonly (string | number)[]) => string;
 
 const LOCATORS = new WeakMap<RawMap, Locate>();

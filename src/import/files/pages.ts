@@ -1,4 +1,7 @@
-/** Groups the API responses of an import by the list that they are pages of, to find incomplete lists. */
+/**
+ * Detects missing pages of paginated API responses, by grouping the imported pages by the list they belong
+ * to.
+ */
 import { type RawMap, valueAt } from "../../scenario/paths.ts";
 import { missingPages, type Paging, pagingOf } from "../../text/json/paging.ts";
 
@@ -25,7 +28,7 @@ interface PagingFacts extends ListingPage, Paging {
   readonly request?: string;
 }
 
-/** A paged API response of which the files have only some pages. */
+/** A paginated list for which some pages are missing from the input files. */
 export interface IncompleteList {
   readonly file: string;
   readonly count: number;

@@ -14,7 +14,10 @@ export interface InputTable {
   readonly header: readonly string[];
   /** Returns the rows below the header. Throws a UsageError if they cannot be read. */
   readonly rows: () => readonly InputRow[];
-  /** Records that a format knows the column, even if it needs none of the column's cells. */
+  /**
+   * Marks `column` as known to the import format, so that it is not reported as unread even if none of its
+   * cells is used.
+   */
   readonly markRead?: (column: number) => void;
 }
 
@@ -66,7 +69,10 @@ export function normalizeHeading(text: string): string {
   return text.toLowerCase().replace(/[^\p{L}\p{N}#%]/gu, "");
 }
 
-/** Returns the index of the column with the first of `headings` that `header` contains, or -1. */
+/**
+ * Tries each of `headings` in order, and returns the column index in `header` of the first match, or -1 if
+ * none matches.
+ */
 export function columnOf(header: readonly string[], headings: readonly string[]): number {
   const normalized = header.map(normalizeHeading);
   return (

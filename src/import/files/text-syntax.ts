@@ -70,8 +70,8 @@ const EXPORT_MARK =
   /^(\[\s*\{|\{\s*"(apiVersion|kind|items|results|data|count|nodes|metadata)"|apiVersion:)/m;
 
 /**
- * Returns whether a file that cannot be parsed is a log or other text, instead of a damaged export. `head` is
- * the start of its text, if it could be read.
+ * Returns whether an unparsable file is probably a log or other plain text rather than a damaged export.
+ * `head` is the start of the file's text, or undefined if it could not be read.
  */
 export function isLog(name: string, head: string | undefined): boolean {
   if (/(\.log(\.\d+)?|\blogs?\.txt)$/i.test(name)) return true;

@@ -5,8 +5,9 @@ import { isMap } from "../../scenario/paths.ts";
 type Schema = z.core.$ZodType;
 
 /**
- * Adds to `paths.unread` the outermost path of each non-empty field of `value` that none of `schemas`
- * declares, and the other paths to `paths.read`. A path has the form `spec.taints`, without list indexes.
+ * Records the paths of the non-empty fields of `value`. A path goes into `paths.read` if one of `schemas`
+ * declares the field, and otherwise into `paths.unread`, without its nested fields. Paths look like
+ * `spec.taints`, without list indexes.
  */
 export function addUnreadFields(
   value: unknown,
@@ -17,7 +18,8 @@ export function addUnreadFields(
   if (typeof value !== "object" || value === null) return;
   const views = schemas.flatMap((schema) => viewsOf(schema, value));
   if (views.length === 0) return;
-  // A schema that preprocesses its input, for example to rename keys, sees a different value.
+  // Use the value as the schema sees it, because preprocessing may have changed it, for example by renaming
+  // keys.
   const seen = views[0].value;
   const definitions = views.map(({ definition }) => definition);
   if (Array.isArray(seen)) {
@@ -35,7 +37,10 @@ export function addUnreadFields(
 
 type Definition = z.core.$ZodTypes["_zod"]["def"];
 
-/** Unwraps optional, piped and alternative schemas to the definitions that examine `value`. */
+/**
+ * Unwraps optional, piped and union schemas. Returns each underlying Zod definition with the value that it
+ * validates, after any preprocessing.
+ */
 function viewsOf(schema: Schema, value: unknown): { definition: Definition; value: unknown }[] {
   const definition = (schema as z.core.$ZodTypes)._zod.def;
   if ("innerType" in definition) return viewsOf(definition.innerType, value);

@@ -98,7 +98,10 @@ async function openArchive(bytes: Buffer): Promise<() => ArchiveReader> {
   return () => readerOf(zip, entries);
 }
 
-/** Returns a function that reads an entry as text. */
+/**
+ * Returns a function that reads an archive entry as text. It throws once its reads exceed `BYTES_MAX` in
+ * total, or if an entry looks like a zip bomb.
+ */
 function readerOf(zip: ZipFile, entries: ReadonlyMap<string, Entry>): ArchiveReader {
   let left = BYTES_MAX;
   return async (path) => {

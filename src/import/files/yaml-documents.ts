@@ -5,7 +5,7 @@ import { type InputDocument, positionText } from "./documents.ts";
 
 /** The maximum length of a YAML file in characters. YAML takes far more time and memory than JSON. */
 const YAML_MAX = 10e6;
-/** The number of values that the aliases of one file may stand for in total. */
+/** The maximum total number of values that the YAML aliases in one file may expand to. */
 const ALIASED_MAX = 1e6;
 const DEPTH_MAX = 200;
 /** The maximum number of tokens, which bounds the memory for files that are much denser than kubectl's. */
@@ -121,8 +121,8 @@ class Converter {
       // Under YAML 1.1, the library represents the merge key as a symbol.
       const name =
         typeof key === "symbol" ? "<<" : typeof key === "object" ? JSON.stringify(key) : String(key);
-      // Helm charts often repeat a label, and kubectl then takes the last value. The error does not quote the
-      // key, which may be part of a secret.
+      // Reject a repeated key, except in a Kubernetes object's nested maps: Helm charts often repeat a label,
+      // and kubectl takes the last value. The error omits the key, which may be part of a secret.
       if (entries.has(name) && (this.#manifest ?? pairs) === pairs)
         throw this.#errorAt(
           pair.key?.range[0] ?? 0,

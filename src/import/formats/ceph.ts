@@ -12,7 +12,7 @@ import { type CephState, type Inventory, type Level, type Place, STRETCH_LEVELS 
 import { addNote } from "../notes/add.ts";
 import type { Format } from "./format.ts";
 
-/** The kinds of location that the CRUSH bucket types stand for. */
+/** Maps CRUSH bucket types to quorate's location levels, such as "datacenter" to "site". */
 const BUCKET_LEVELS = new Map<string, Level>([
   ["datacenter", "site"],
   ["zone", "zone"],
@@ -133,8 +133,8 @@ function addMonitors(name: string, map: z.infer<typeof MONITOR_MAP>, inventory: 
     const buckets = monitor.crush_location.matchAll(/([\w-]{1,64})=([^,{}\s]+)/g);
     return { name: monitor.name, place: placeOf([...buckets].map(([, ...bucket]) => bucket)) };
   });
-  // A monitor is named after its host, which gives that host's location. Under Rook it is not, but the
-  // Kubernetes nodes already have their zones.
+  // A Ceph monitor is normally named after its host, so its location is also that host's location. Rook names
+  // monitors differently, but its Kubernetes nodes already have their zones.
   const spellings = hostFinder(inventory.clusters.flatMap(({ hosts }) => hosts.map((host) => host.name)));
   for (const { name: host, place } of monitors)
     if (spellings(host).length > 0) inventory.places.push({ host, place });

@@ -1,4 +1,7 @@
-/** Checks the values of enumerated fields, so that an unknown one never passes for the default. */
+/**
+ * Checks the values of enumerated fields, so that an unknown value is reported instead of being silently
+ * treated as the default.
+ */
 import { forDisplay } from "../files/table.ts";
 import type { Inventory } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
@@ -8,9 +11,9 @@ export interface Enumeration {
   /** The name of the field in the export. */
   readonly field: string;
   readonly values: readonly string[];
-  /** True if a number can stand for the value at that position, counted from 0. */
+  /** True if the export may give a zero-based index into `values` instead of the value itself. */
   readonly isNumbered?: boolean;
-  /** True if no value can change a verdict of `whatif`. */
+  /** True if the field cannot change a `whatif` verdict, whatever its value. */
   readonly isMinor?: boolean;
 }
 
@@ -21,14 +24,20 @@ const NOTE_CODES = {
   rule: "unknown-rule-values",
 } as const;
 
-/** Returns the value that `text` stands for, whatever its case and spaces, or undefined if there is none. */
+/**
+ * Returns the entry of `values` that `text` names or numbers, ignoring case, spaces, hyphens and underscores.
+ * Returns undefined if none matches.
+ */
 export function knownValueOf({ values, isNumbered }: Enumeration, text: string): string | undefined {
   if (isNumbered && /^\d+$/.test(text)) return values[Number(text)];
   const plain = (word: string): string => word.toLowerCase().replace(/[\s_-]/g, "");
   return values.find((value) => plain(value) === plain(text));
 }
 
-/** Adds a note for each of the `cells` of one object whose value is set but unknown. */
+/**
+ * Adds a note for each unrecognized value of the VM, host, cluster or rule `name`. `cells` pairs each field
+ * with its exported text, and empty text is skipped.
+ */
 export function noteUnknownValues(
   inventory: Pick<Inventory, "notes">,
   type: keyof typeof NOTE_CODES,

@@ -32,13 +32,14 @@ export interface Format {
    */
   readonly isNamedByFile?: (listing: Listing) => boolean;
   /**
-   * Returns true for a companion item, which the format takes from any file, but only if it recognizes at
-   * least one listing of the import. For example, pods are of no use without their workloads.
+   * Returns true for a companion item: one that is useful only with this format's main objects, as pods are
+   * with their workloads. The format takes companions from any file, but only if it recognizes at least one
+   * listing of the import.
    */
   readonly isCompanion?: (item: RawMap, listing: Listing) => boolean;
   /**
-   * Returns true if `listing`, which another format reads, also lets this format take its companion items
-   * (see `isCompanion`).
+   * Returns true if the presence of `listing` lets this format read its companion items (see `isCompanion`),
+   * even though another format reads that listing.
    */
   readonly accompanies?: (listing: Listing) => boolean;
   /**
@@ -61,8 +62,11 @@ export interface IrrelevantParts {
   readonly sheets?: readonly (string | RegExp)[];
   /** The columns to ignore. A string matches a heading regardless of case and punctuation. */
   readonly columns?: readonly (string | RegExp)[];
-  /** The types of objects, as their field `kind`, `$objectType` or `type` gives them. */
+  /** The object types to ignore, matched against an object's `kind`, `$objectType` or `type` field. */
   readonly kinds?: readonly (string | RegExp)[];
-  /** Paths within an item, without list indexes. A string such as `status.images` includes nested fields. */
+  /**
+   * The fields to ignore, as paths within an item without list indexes. A string such as `status.images` also
+   * covers nested fields.
+   */
   readonly fields?: readonly (string | RegExp)[];
 }

@@ -34,7 +34,7 @@ const id = z.object({ value: z.string() }).transform(({ value }) => value);
 const ids = z.array(id).optional();
 const feature = z.object({ enabled: flag }).optional();
 
-/** The restart priority of a VM that follows its cluster. */
+/** The restart priority value that means that a VM inherits its cluster's default priority. */
 const INHERITED = "clusterRestartPriority";
 
 /** An advanced option of HA. Newer versions of govc wrap its value with the name of its type. */
@@ -134,8 +134,8 @@ export const govc: Format = {
         noteIgnored(inventory, config, cluster);
         checkValues(inventory, config, cluster);
         addConfig(config, cluster);
-        // An imported scenario keeps HA from breaking a rule only if the rule is mandatory, so the rules are
-        // made mandatory here. `whatif` models HA's option directly instead.
+        // In an imported scenario, HA respects only mandatory rules. So if the cluster's HA respects
+        // anti-affinity rules, make them mandatory. `whatif` models that HA option directly instead.
         if (cluster.keepsApartOnRestart && !inventory.keepsLiveState)
           cluster.rules = cluster.rules.map((rule) =>
             rule.kind === "apart" ? { ...rule, must: true } : rule,

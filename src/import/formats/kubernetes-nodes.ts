@@ -51,7 +51,10 @@ type Node = z.infer<typeof NODE>;
 
 export interface ListedNode extends KubernetesNode {
   readonly uid?: string;
-  /** True if the node has a taint that follows neither from its role nor from its current state. */
+  /**
+   * True if the node has a custom taint, meaning one that Kubernetes or its installer did not set for the
+   * node's role or state.
+   */
   readonly isTainted: boolean;
 }
 
@@ -146,8 +149,8 @@ function isSingle({ items, envelope }: Listing): boolean {
 }
 
 /**
- * Returns the nodes of each listing. A single node's file is skipped if it only repeats a node of another
- * file, as in a bundle that has both forms. Throws a UsageError for any other node that is in two files.
+ * Returns the nodes of each listing, skipping a single-node file that exactly repeats a node of another file,
+ * as in support bundles. Throws a UsageError for any other node whose UID appears in two files.
  */
 function withoutRepeats(listings: readonly Listing[]): Map<Listing, Node[]> {
   const read = new Map<Listing, Node[]>();

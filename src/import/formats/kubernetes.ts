@@ -86,9 +86,9 @@ export const IRRELEVANT_FIELDS: readonly IrrelevantParts[] = [
 const NODE_SPEC_KEYS = /^(podCIDRs?|providerID|unschedulable|taints|configSource|externalID)$/;
 
 /**
- * Returns the kind of a core Kubernetes or KubeVirt object, and undefined for objects of other API groups,
- * such as Longhorn's Node. The API omits the kind of a list's items, and support bundles also omit that of
- * the list, so the fallbacks are the list's kind and then the object's fields.
+ * Returns the kind of a core Kubernetes or KubeVirt object, or undefined for other API groups, such as
+ * Longhorn's Node. The API omits the kind of list items, so it is then taken from the list. Support bundles
+ * omit the list's kind too, so it is then inferred from the object's fields.
  */
 export function kindOf(item: RawMap, { envelope }: Listing): string | undefined {
   const listKind = /^(.+)List$/.exec(String(envelope.kind))?.[1];
@@ -107,7 +107,8 @@ function kindFromFields(item: RawMap): string | undefined {
     return has("spec.selector") ? "VirtualMachineInstanceReplicaSet" : "VirtualMachine";
   if (has("spec.cpu.guest") && has("spec.memory.guest"))
     return isNamespaced ? "VirtualMachineInstancetype" : "VirtualMachineClusterInstancetype";
-  // Volume claims and managed clusters also report a capacity, but they have a namespace or another spec.
+  // Volume claims and managed clusters also report a capacity. Unlike nodes, they have a namespace or other
+  // keys in their spec.
   const hasNodeSpec = Object.keys(isMap(item.spec) ? item.spec : {}).every((key) => NODE_SPEC_KEYS.test(key));
   const isNode = has("status.nodeInfo") || (has("status.capacity.cpu") && hasNodeSpec);
   return isNode && !isNamespaced ? "Node" : undefined;

@@ -174,8 +174,8 @@ function checkCpu(checked: CheckedCluster, running: RunningGuest): void {
 }
 
 /**
- * Restricts a VM's live migration to the nodes that offer the CPU that it got from its current node, whose
- * labels are `own`. A restart has no such restriction.
+ * Restricts a VM's live migration to nodes that support the CPU model and features of its current node. `own`
+ * holds the current node's labels. A restart has no such restriction.
  */
 function checkCpuOfMigration(
   { cluster, nodeOf }: CheckedCluster,
@@ -209,7 +209,8 @@ function checkCpuOfMigration(
       accepts: (host) => {
         const labels = nodeOf(host)?.labels ?? {};
         if (!needed.every((label) => label in labels)) return false;
-        // KubeVirt does not compare the CPUs for host-passthrough, but libvirt does.
+        // For host-passthrough, KubeVirt does not compare CPUs but libvirt does, so the result is unknown
+        // (undefined) if the host models differ.
         return (
           model !== "host-passthrough" || valuesOf("host-model-cpu", labels)[0] === hostModel || undefined
         );

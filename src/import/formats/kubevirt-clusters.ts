@@ -39,8 +39,8 @@ export function takeHostingClusters(listings: readonly Listing[], inventory: Inv
     ),
   }));
   const guessed: { name: string }[] = [];
-  // Files that list nodes come first, then files whose VMs name a host, so that the remaining files can be
-  // matched to the clusters that those establish.
+  // Process files that list nodes first, then files whose VMs name a host. These files establish the clusters
+  // to which the remaining files are matched.
   const rank = (file: (typeof files)[number]) =>
     file.nodes.length > 0 ? 0 : file.hostNames.length > 0 ? 1 : 2;
   for (const file of files.toSorted((a, b) => rank(a) - rank(b))) {
@@ -80,7 +80,10 @@ function withNodes(cluster: HostingCluster, nodes: readonly ListedNode[]): Hosti
   return cluster;
 }
 
-/** Returns the clusters that have one of `nodes`, judged by its UID or else by its name and folder. */
+/**
+ * Returns the clusters that already contain one of `nodes`. Nodes match by name and UID or, if neither has a
+ * UID, by name and folder.
+ */
 function withSameNodes(
   clusters: readonly HostingCluster[],
   nodes: readonly ListedNode[],
@@ -94,7 +97,10 @@ function withSameNodes(
   );
 }
 
-/** Returns the clusters that may host the VMs of a file without nodes, using the strongest evidence. */
+/**
+ * Returns the candidate clusters for a file that lists VMs but no nodes. The tests run from strongest to
+ * weakest evidence, and the first test that matches any cluster decides.
+ */
 function hostsFor(
   clusters: readonly HostingCluster[],
   {

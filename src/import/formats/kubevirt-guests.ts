@@ -212,8 +212,8 @@ function podLabelsOf(name: string, labels: Guest["podLabels"]): Guest["podLabels
 }
 
 /**
- * Returns whether a VM whose VirtualMachineInstance is not listed is running. If the files list other
- * instances (`hasInstances`), a printable status must explicitly show that it is.
+ * Infers whether a VM is running when its VirtualMachineInstance is not in the files. If the files list other
+ * instances (`hasInstances`), its `printableStatus`, if present, must be Running, Migrating or Paused.
  */
 function isRunning({ spec, status: { printableStatus } }: Machine, hasInstances: boolean): boolean {
   if (printableStatus === undefined) return spec.running ?? spec.runStrategy !== "Halted";
@@ -244,7 +244,10 @@ function poolMembers(listings: readonly Listing[], listed: readonly Pick<Guest, 
     );
 }
 
-/** Returns a function that finds a VM's instance type, which is cluster-wide by default. */
+/**
+ * Returns a function that looks up a VM's instance type. The lookup prefers a cluster-wide type unless the VM
+ * asks for a namespaced one.
+ */
 function typeFinder(listings: readonly Listing[]): (machine: Machine) => Guest["type"] {
   const types = new Map<string, InstanceType>();
   for (const type of itemsOf(listings, isOfKind("VirtualMachineInstancetype"), TYPE))

@@ -20,7 +20,7 @@ interface LauncherNeeds {
 }
 
 const DEVICES = ["kvm", "tun"].map((name) => `devices.kubevirt.io/${name}`);
-/** A node that offers this many of a device is assumed not to run out of it. */
+/** The number of devices of one type at or above which a node is assumed never to run out of them. */
 const PLENTY = 100;
 const TSC_FREQUENCY = "scheduling.node.kubevirt.io/tsc-frequency-";
 /**
@@ -54,7 +54,8 @@ export function launcherNeedsOf({ vm, guest: { spec, status } }: RunningGuest): 
  * exported pod.
  */
 export function launcherNeedsFromPod({ metadata }: PodManifest, spec: PodTemplateSpec): LauncherNeeds {
-  // A migration can add a selector of its own to one pod, such as the name of its target.
+  // A migration can add a one-time node selector to the pod, such as the target's name. For a migrated pod,
+  // keep only KubeVirt's own labels.
   const hasMigrated = "kubevirt.io/migrationJobUID" in metadata.labels;
   const labels = Object.entries(spec.nodeSelector).filter(
     ([key]) => !hasMigrated || key.includes("kubevirt.io/"),

@@ -23,7 +23,10 @@ interface RuleSource {
   readonly running: readonly RunningGuest[];
   readonly nodes: readonly ListedNode[];
   readonly cluster: InventoryCluster;
-  /** Notes that a constraint of `members` is not used. The constraint is required, unless `must` is false. */
+  /**
+   * Adds a note that the import ignores a scheduling constraint of the VMs in `members`. Pass false for
+   * `must` if the constraint is only a preference.
+   */
   readonly leaveOut: (members: readonly RunningGuest[], code: KubevirtNoteCode, must?: boolean) => void;
 }
 
@@ -38,7 +41,7 @@ interface SharedTerm {
 
 const NAMESPACE_LABEL = "kubernetes.io/metadata.name";
 const ZONE_LABEL = /^(topology|failure-domain\.beta)\.kubernetes\.io\/zone$/;
-/** The largest set of VMs with differing terms that is checked for mutual anti-affinity, pair by pair. */
+/** The maximum number of VMs that are compared pairwise for mutual anti-affinity when their terms differ. */
 const PAIRWISE_MAX = 50;
 
 /** The settings that affect where or whether a VM restarts, but that the import does not convert. */
@@ -239,8 +242,8 @@ function sharedTerms(
     const [{ owner, term, must, requirements, namespaces }] = same;
     const owners = new Set(same.map((use) => use.owner));
     const scope = term.namespaceSelector ? requirementsOf(term.namespaceSelector) : undefined;
-    // The exports lack the labels of namespaces, so a selector on any label but the namespace's name is
-    // assumed to match the namespaces of the VMs that have the term.
+    // The exports lack namespace labels. If a selector uses any label other than the namespace's name, assume
+    // that it matches the namespaces of the term's owners.
     const isOpaque = scope?.some(({ key }) => key !== NAMESPACE_LABEL);
     if (isOpaque) leaveOut([...owners], "namespace-selector", must);
     const own = new Set([...owners].map(({ guest }) => guest.metadata.namespace));
@@ -262,8 +265,9 @@ function sharedTerms(
 }
 
 /**
- * Returns what a term of `guest` requires of the labels of other pods. The result is undefined for a term
- * without a selector, which matches no pod, whereas an empty selector matches all.
+ * Returns the label requirements by which `term` selects pods, including those derived from the VM's own pod
+ * labels. Returns undefined if the term has no selector and so matches no pod. An empty selector matches all
+ * pods.
  */
 function requirementsFor(term: PodTerm, { podLabels }: Guest): LabelRequirement[] | undefined {
   const own = (keys: readonly string[], operator: "In" | "NotIn") =>

@@ -136,8 +136,8 @@ function byRack<T extends Pick<Device, "rack">>(items: readonly T[]): Map<number
 }
 
 /**
- * Returns a function that names a device's rack or location. If different ones have the same name in the same
- * scope, such as a "Room A" on each of two floors, their IDs are appended to keep them apart.
+ * Returns a function that gives the name of a device's rack or location. If several racks or locations in one
+ * scope share a name, such as a "Room A" on each of two floors, their IDs are appended.
  */
 function distinctNames(
   devices: readonly Device[],
@@ -157,7 +157,10 @@ function distinctNames(
   };
 }
 
-/** Returns a predicate for the devices that are hosts or Kubernetes nodes of the formats read so far. */
+/**
+ * Returns a predicate that tests whether a NetBox device matches, by name, a host or Kubernetes node that is
+ * already in the inventory.
+ */
 function hostTest({ clusters, kubernetes }: Inventory): (device: Device) => boolean {
   const machines = [...clusters.flatMap(({ hosts }) => hosts), ...kubernetes.flatMap(({ nodes }) => nodes)];
   const spellings = hostFinder(machines.map(({ name }) => name));
@@ -165,8 +168,9 @@ function hostTest({ clusters, kubernetes }: Inventory): (device: Device) => bool
 }
 
 /**
- * Removes the devices whose name does not identify one place, because NetBox requires unique names only
- * within a site and tenant. An active device takes precedence over inactive ones of the same name.
+ * Removes devices that share a name but are in different sites or racks. This can happen because NetBox
+ * requires unique names only within a site and tenant. An active device takes precedence over inactive ones
+ * of the same name.
  */
 function withoutNamesakes(
   devices: readonly Device[],

@@ -175,7 +175,10 @@ export const nutanix: Format = {
   },
 };
 
-/** The fewest hosts with which a cluster can keep three copies of its data, and so may spare two hosts. */
+/**
+ * The minimum number of hosts that a cluster needs to keep three copies of its data, which lets it tolerate
+ * two hosts being out.
+ */
 const THREE_COPIES_HOSTS_MIN = 5;
 
 function limitMaintenance({ name, hosts, facts }: InventoryCluster): void {
@@ -249,8 +252,8 @@ function allPages<T extends { extId: string }>(
 }
 
 /**
- * Returns the cluster's host with this ID. A host that only VMs refer to is named after the start of its ID,
- * or after all of it if another host's ID starts the same way.
+ * Returns the cluster's host with this ID, adding it if only VMs refer to it. An added host is named `host-`
+ * plus the first 8 characters of the ID, or plus the whole ID if that name is taken.
  */
 function hostWithId(cluster: InventoryCluster, id: string): InventoryHost {
   const known = cluster.hosts.find((host) => host.id === id);

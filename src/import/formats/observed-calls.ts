@@ -131,7 +131,8 @@ function isDependency({ parent, child }: RawMap): boolean {
 function callsInSeries(labels: Readonly<Record<string, string>>): ObservedCall[] {
   // Tempo invents the client "user" for requests from outside.
   if (labels.client === "user" && labels.connection_type === "virtual_node") return [];
-  // Prometheus sets "namespace" to that of the scraped pod, which may be Tempo's.
+  // Ignore the label "namespace". Prometheus sets it to the scraped pod's namespace, which may be Tempo's
+  // own.
   const valuesOf = (field: CallField): string[] =>
     FIELDS[field].flatMap((key) => (key === "namespace" ? [] : labels[key] || []));
   return [callOf((field) => valuesOf(field).find((value) => value !== UNKNOWN))];

@@ -75,9 +75,9 @@ export function checkServer(
 }
 
 /**
- * Records the capacity that is in use on each host beyond its running servers. Stopped servers keep their
- * resources, and the usage that a hypervisor reports also includes its reserve and servers that the list
- * omits. The usage in an inventory does not include the reserve.
+ * Records the capacity used on each host by stopped servers, which keep their resources, and by servers
+ * missing from the export. A hypervisor's reported usage includes the host's reserved capacity, whereas the
+ * usage in a Placement inventory does not.
  */
 export function recordHeldCapacity(
   hypervisors: ReadonlyMap<InventoryHost, Hypervisor>,
@@ -91,8 +91,8 @@ export function recordHeldCapacity(
     const own = serversOn.get(host) ?? [];
     const { "vCPUs Used": vcpus = 0, "Memory MB Used": mebibytes = 0 } = hypervisors.get(host) ?? {};
     const unlisted = (kind: "cpu" | "memory", reported: number): number => {
-      // If a running server's size is unknown, its share of the reported usage would be counted twice, so no
-      // usage counts as unlisted.
+      // If a running server's size is unknown, it cannot be subtracted from the reported usage and would be
+      // counted twice. In that case, assume that there is no unlisted usage.
       const isComparable = own.every(({ vm, runs }) => !runs || vm[kind] !== undefined);
       return isComparable ? Math.max(0, reported - sumBy(own, ({ vm }) => vm[kind])) : 0;
     };
@@ -108,7 +108,7 @@ export function recordHeldCapacity(
   }
 }
 
-/** Keeps each server among the hypervisors of its own type. */
+/** Restricts each server to hosts with the same hypervisor type as its current host. */
 export function limitByHypervisorType(
   cluster: InventoryCluster,
   hypervisors: ReadonlyMap<InventoryHost | undefined, Hypervisor>,
@@ -162,7 +162,7 @@ export function checkSourceHosts({ facts }: InventoryCluster, servers: readonly 
   }
 }
 
-/** A host aggregate with properties, which are undefined if the list omits them. */
+/** An OpenStack host aggregate. `properties` is undefined if the export omits them. */
 export interface HostAggregate {
   readonly name: string;
   readonly properties: readonly (readonly [key: string, value: string])[] | undefined;
@@ -227,8 +227,8 @@ export function limitByAggregates(
 }
 
 /**
- * Applies the restrictions of a mandatory server group that a placement rule among its running servers cannot
- * express.
+ * Applies the restrictions of a mandatory server group that a placement rule cannot express. Affinity ties
+ * servers to the group's current hosts, and anti-affinity also counts stopped members.
  */
 export function checkServerGroup(
   cluster: InventoryCluster,

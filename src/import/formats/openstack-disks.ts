@@ -1,4 +1,7 @@
-/** Keeps servers off the hosts on which Placement would refuse their disks, even on shared storage. */
+/**
+ * Keeps servers off hosts where OpenStack's Placement service would refuse their disks for lack of space,
+ * even on shared storage.
+ */
 import { refusalForState } from "../../catalog/checks/refusal.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
@@ -7,8 +10,8 @@ import { limitHosts } from "../restrictions.ts";
 import type { NodeInventory } from "./openstack-inventories.ts";
 
 /**
- * Keeps each server off the hosts that lack the space for its disks. A host with room for this server, but
- * not for all servers of the same source host, is recorded as undecided.
+ * Keeps each server off the hosts that lack space for its disks. If a host has room for the server but not
+ * for all servers from the same source host, its eligibility is recorded as unknown.
  */
 export function limitByDiskSpace(
   cluster: InventoryCluster,

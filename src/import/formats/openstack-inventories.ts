@@ -1,6 +1,7 @@
 /**
- * Reads Placement's inventories, which are the only export with allocation ratios and reserves. Their form is
- * that of osc-placement's `ListInventory`. An inventory does not name its host, so the name of its file must.
+ * Reads the resource inventories of OpenStack's Placement service, as printed by osc-placement's
+ * `ListInventory`. No other export has allocation ratios and reserved capacity. An inventory does not name
+ * its host, so the file name must.
  */
 import { basename } from "node:path";
 import { z } from "zod";
@@ -39,7 +40,10 @@ export function isInventoryRow(item: RawMap): boolean {
   return "resource_class" in item && "allocation_ratio" in item;
 }
 
-/** Gives each host its inventory, if the files have one, and returns the inventories by host. */
+/**
+ * Sets each host's capacity and allocation ratios from its Placement inventory, if the files contain one.
+ * Returns the inventories by host.
+ */
 export function addInventories(
   { listings, unused }: RecognizedFiles,
   hypervisors: ReadonlyMap<InventoryHost, Hypervisor>,
@@ -56,8 +60,8 @@ export function addInventories(
   const others = [...hypervisors.keys()].filter((host) => !found.has(host));
   const unmatched = grouped(unnamed, ({ cpu, memory }) => `${cpu.total} ${memory.total}`).flatMap(
     ([size, same]) => {
-      // Files that name no host can still be used if all hosts of one size have one, and their limits agree.
-      // It then does not matter which file belongs to which host.
+      // Inventories that name no host are still usable if there are exactly as many as hosts of that size,
+      // and their allocation ratios and reserves agree. It then does not matter which belongs to which host.
       const hosts = others.filter(({ cores, memory = 0 }) => `${cores} ${memory / MIB}` === size);
       const limits = new Set(same.map(({ cpu, memory }) => limitsOf(cpu) + limitsOf(memory)));
       if (hosts.length !== same.length || limits.size > 1) return same;
@@ -100,7 +104,10 @@ function inventoriesIn(listing: Listing, unused: RecognizedFiles["unused"]): Lis
   return isComplete ? cpus.map((cpu, i) => ({ cpu, memory: memories[i], disk: disks[i], file })) : [];
 }
 
-/** Returns the hypervisor whose ID or name, with or without its domain, is the longest one within `file`. */
+/**
+ * Returns the host whose ID, full name or short name appears in the file name `file`. The longest match wins,
+ * and a tie gives undefined.
+ */
 function hostNamedBy(
   file: string,
   hypervisors: ReadonlyMap<InventoryHost, Hypervisor>,
@@ -108,7 +115,8 @@ function hostNamedBy(
   const wordsOf = (text: string): string => ` ${text.toLowerCase().replace(/[^a-z0-9]+/g, " ")} `;
   const words = wordsOf(file.replace(/\.(json|ya?ml)$/i, ""));
   const matches = [...hypervisors].flatMap(([host, { ID = "" }]) =>
-    // The ID is the provider's UUID from compute API 2.53 on, and a small number before.
+    // From compute API 2.53 on, the hypervisor ID is the resource provider's UUID. Older APIs give a small
+    // number, which is not used for matching.
     [host.name, host.name.split(".")[0], ...(ID.includes("-") ? [ID] : [])]
       .filter((name) => words.includes(wordsOf(name)))
       .map(({ length }) => ({ host, length })),

@@ -181,8 +181,8 @@ function noteRatios({ cluster, inventory }: Cloud): void {
 
 /**
  * Lets servers leave their availability zones in the imported scenario, unless the export says that they are
- * pinned. The zone that an export lists is only that of the server's current host. `whatif` tries both cases
- * instead.
+ * pinned. A server's listed zone only shows where it currently runs. `whatif` instead tries both the pinned
+ * and the unpinned case.
  */
 function unpinZones({ cluster, inventory }: Cloud): void {
   if (inventory.keepsLiveState || new Set(cluster.hosts.map(({ place }) => place.zone)).size < 2) return;
@@ -283,8 +283,8 @@ function addAggregates(
   const [withoutHosts, filters, unlisted]: { name: string }[][] = [[], [], []];
   for (const { Name: name, "Availability Zone": zone, Hosts: names, Properties } of AGGREGATES.in(listings)) {
     if (names === undefined && zone !== undefined) withoutHosts.push({ name });
-    // If the list omits the properties, an aggregate that is not an availability zone is assumed to have
-    // some.
+    // If the export omits aggregate properties, assume that every aggregate has properties unless it is an
+    // availability zone.
     const hasProperties = Properties?.some(([key]) => key !== "availability_zone") ?? zone === undefined;
     if (hasProperties) filters.push({ name });
     for (const hostName of names ?? []) {
@@ -370,14 +370,17 @@ function imageDiskOf(server: Server, flavor: Flavor | undefined): number | undef
   return (flavor.Disk + (flavor.Ephemeral ?? 0)) * GIB;
 }
 
-/** Warns if the hypervisors report more used vCPUs than `servers` explain, as after a truncated list. */
+/**
+ * Warns if the hypervisors report more used vCPUs than `servers` account for, which suggests a truncated
+ * server list.
+ */
 function checkUsedVcpus({ listings, inventory }: Cloud, servers: readonly Vm[]): void {
   const virtual = HYPERVISORS.in(listings).filter((it) => it["Hypervisor Type"] !== "ironic");
   const used = sumBy(
     [...new Map(virtual.map((it) => [it["Hypervisor Hostname"], it])).values()],
     (it) => it["vCPUs Used"],
   );
-  // A server whose flavor is not listed may be as large as any other.
+  // If a server's flavor is not in the export, assume that it is as large as the largest known server.
   const largest = maxOf(servers, ({ cpu }) => cpu) || Infinity;
   const listed = sumBy(servers, ({ cpu = largest }) => cpu);
   if (used <= listed) return;

@@ -52,8 +52,8 @@ const COLUMNS: ColumnHeadings<"host" | Level> = {
 };
 
 /**
- * The patterns of the column headings for switches and power feeds. Only the columns of the first pattern
- * that matches are read: a host depends on both its PDU and that PDU's feed, so they are not alternatives.
+ * The heading patterns for switch and power feed columns, in order of preference. Only the first matching
+ * pattern is used. Otherwise a PDU and its feed would look redundant, although a host needs both.
  */
 const SUPPLY_HEADINGS: Readonly<Record<Supply, readonly RegExp[]>> = {
   switch: [
@@ -64,8 +64,8 @@ const SUPPLY_HEADINGS: Readonly<Record<Supply, readonly RegExp[]>> = {
 };
 
 /**
- * Returns a pattern for headings such as "feed", "feed name", "feed A" or "primary feed". A capture group
- * matches if the heading is that of one column among several.
+ * Returns a pattern for headings such as "feed", "feed name", "feed A" or "primary feed". The capture groups
+ * match qualifiers such as "primary" or "A", which mark the column as one of several.
  */
 function supplyHeading(stem: string): RegExp {
   return new RegExp(`^(primary|secondary|backup|[ab])?(?:${stem})(?:names?|id)?(#?[a-d1-4])?(?:name)?$`);
@@ -161,15 +161,16 @@ function supplyColumns({ header }: InputTable, supply: Supply): SupplyColumn[] {
       ? [{ column, isOneOfSeveral: Boolean(match[1] ?? match[2]), isPower: heading === "power" }]
       : [];
   });
-  // The ID and the name of one switch are not two redundant switches.
+  // Prefer name columns to ID columns, so that the ID and the name of one switch are not read as two
+  // redundant switches.
   const named = matching.filter(({ column }) => !/id#?[a-d1-4]?$/.test(headings[column]));
   return named.length > 0 ? named : matching;
 }
 
 /**
  * Splits a cell into the names of switches or feeds. Semicolons, vertical bars and line breaks always
- * separate names. Commas, `+`, `&` and ` / ` also occur within names, so they separate only outside
- * parentheses, in a cell without a clearer separator, and in a column that is not one of several.
+ * separate names. Commas, `+`, `&` and ` / ` can be part of a name. They separate names only outside
+ * parentheses, and only if the cell has no other separator and `isOneOfSeveral` is false.
  */
 function splitNames(cell: string, isOneOfSeveral: boolean): { names: string[]; isDoubtful: boolean } {
   const isClear = isOneOfSeveral || /[;|\n]/.test(cell);

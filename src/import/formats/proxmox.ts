@@ -134,7 +134,10 @@ function listsNodes({ items }: Listing): boolean {
   return items.some(isOfType("node"));
 }
 
-/** Notes the clusters that have the same nodes and a guest in common, as two exports of one cluster do. */
+/**
+ * Adds a note about clusters that are probably the same cluster exported twice: they have identical node
+ * names and share at least one guest.
+ */
 function noteRepeatedClusters(clusters: readonly InventoryCluster[], inventory: Inventory): void {
   const repeated = grouped(clusters, ({ hosts }) => String(hosts.map(({ name }) => name).sort())).flatMap(
     ([, same]) => {

@@ -25,7 +25,10 @@ export interface CheckedExport {
   readonly hostRows: HostRows;
   readonly rowsOf: <K extends string>(sheet: Sheet<K>) => RowReader<K>[];
   readonly rowsOfVm: <K extends string>(sheet: Sheet<K | VmColumn>) => RowsOfVm<RowReader<K | VmColumn>>;
-  /** Returns whether the export has `sheet` with all `columns`. An empty sheet counts. */
+  /**
+   * Returns whether the export has `sheet` with all `columns`. A sheet that is present but entirely empty
+   * also passes.
+   */
   readonly has: <K extends string>(sheet: Sheet<K>, ...columns: NoInfer<K>[]) => boolean;
   readonly hostIn: (row: HostReference) => InventoryHost | undefined;
 }
@@ -105,7 +108,7 @@ function checkDrive(running: RvtoolsVm, drive: SheetRecord<"vCD">, datastores: D
     );
 }
 
-/** Records the checks whose sheets or columns the export lacks. */
+/** Records which checks cannot run because the export lacks the sheets or columns that they need. */
 function recordSheets(cluster: InventoryCluster, { has, hostRows }: CheckedExport): void {
   const rows = cluster.hosts.map((host) => hostRows.get(host));
   const allHave = (key: "maxEvc" | "currentEvc" | "cpuModel" | "vmotion" | "maintenance"): boolean =>

@@ -21,13 +21,13 @@ export interface StoredVm {
 const FACTORS = [4, 3, 2, 1.5, 4 / 3, 1.25];
 const MIRRORED = 2;
 /**
- * The fraction of one of `FACTORS` that a VM's ratio of provisioned space to capacity must reach to match it.
- * Swap files make the ratio inexact.
+ * A VM matches an entry of `FACTORS` if its ratio of provisioned space to disk capacity reaches this fraction
+ * of the entry. The margin is needed because swap files make the ratio inexact.
  */
 const TOLERANCE = 0.96;
 /**
- * If the used space of the VMs adds up to more than this share of the datastore's raw use, it must include
- * their mirror copies.
+ * If the VMs' total used space exceeds this fraction of the datastore's raw used space, their figures are
+ * assumed to include mirror copies.
  */
 const RAW_SHARE = 0.7;
 
@@ -85,7 +85,8 @@ function factorOf(row: SheetRecord<"vInfo">): number | undefined {
   const [whole, withoutSwap] = [provisioned, provisioned - (row.number("memory") ?? 0)].map(
     (space) => space / capacity,
   );
-  // A VM whose memory is reserved has no swap file.
+  // A VM with reserved memory has no swap file, so first try an exact match without subtracting the swap
+  // space.
   const exact =
     withoutSwap > 1 / TOLERANCE ? FACTORS.find((factor) => Math.abs(whole - factor) < 0.01) : undefined;
   return exact ?? FACTORS.find((factor) => withoutSwap >= TOLERANCE * factor) ?? 1;

@@ -61,8 +61,9 @@ export class DatastoreChecks {
   }
 
   /**
-   * Returns the test for the hosts that mount the datastore `name`. If the export does not list them, it
-   * records the missing input or a doubt instead.
+   * Returns a test that accepts only the hosts that mount the datastore `name`. If the export does not
+   * identify these hosts, it records the missing input and returns undefined. It also records a doubt if too
+   * few hosts mount the datastore to cover the cluster.
    */
   mountTest({ row, vm, cluster }: RvtoolsVm, name: string, check: CheckName): HostTest | undefined {
     const rows = this.#details.datastoreRows(row, name);

@@ -10,7 +10,10 @@ export type RowsOfVm<R> = (vm: VmRow) => readonly R[];
 
 const WHERE = ["datacenter", "cluster", "host"] as const;
 
-/** Returns whether the ID and the vCenter of `row` are those of `vm`, as far as both rows state them. */
+/**
+ * Returns whether `row` and `vm` have the same VM ID and vCenter. A value that is missing from either row
+ * counts as a match.
+ */
 function agrees(row: RowOfVm, vm: VmRow): boolean {
   return (["id", "server"] as const).every((key) => {
     const [own, other] = [row.text(key), vm.text(key)];
@@ -29,7 +32,10 @@ export class VmJoins {
     this.#byName = new Map(grouped(vms, (vm) => vm.text("name")));
   }
 
-  /** Returns a function that gives a VM's rows among `rows`. */
+  /**
+   * Matches `rows` to VMs, and returns a function that looks up the rows of a VM. Rows that match no VM are
+   * added to `unmatched`.
+   */
   join<R extends RowOfVm>(rows: readonly R[]): RowsOfVm<R> {
     const matches = rows.flatMap((row) => {
       const vms = this.#vmsOf(row);
@@ -41,8 +47,9 @@ export class VmJoins {
   }
 
   /**
-   * Finds the VM of a row by its ID, and otherwise by its name. Both can recur, as in several vCenters. If
-   * the other columns do not decide either, the row counts for every candidate.
+   * Finds the VMs that `row` may belong to, by ID or else by name. Neither is unique, for example across
+   * vCenters, so the name, datacenter, cluster and host narrow the match. If several VMs remain, the row
+   * belongs to all of them.
    */
   #vmsOf(row: RowOfVm): readonly VmRow[] {
     const withId = row.text("id") === undefined ? undefined : this.#byId.get(row.text("id"));

@@ -1,4 +1,4 @@
-/** Finds the signs in vInfo that HA or DRS would not act now, although the cluster has them enabled. */
+/** Detects signs in the vInfo sheet that HA or DRS is enabled but would not currently act. */
 import type { InventoryCluster } from "../inventory.ts";
 import { addVmRestriction } from "../restrictions.ts";
 import { isCellSet, type SheetRecord } from "./rvtools-sheets.ts";
@@ -25,8 +25,8 @@ export function checkRestarts(vms: readonly RvtoolsVm[]): void {
 }
 
 /**
- * Records that DRS has stopped if all vCLS VMs among `rows` are off (Broadcom, article 317709). Their absence
- * proves nothing, because many users may not see them.
+ * Records that DRS has stopped if all vCLS VMs among `rows` are off (Broadcom, article 317709). If none is
+ * listed, nothing is recorded, because many users lack permission to see them.
  */
 export function checkClusterAgents(cluster: InventoryCluster, rows: readonly SheetRecord<"vInfo">[]): void {
   const agents = rows.filter(isClusterAgent);

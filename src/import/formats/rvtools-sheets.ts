@@ -25,7 +25,7 @@ const VM_IDENTITY = {
   host: ["Host"],
   ...SCOPE,
 };
-/** The columns of every sheet whose rows belong to VMs. */
+/** The columns that identify a VM, which all sheets with per-VM rows share. */
 export type VmColumn = keyof typeof VM_IDENTITY;
 const VM_COLUMNS = { ...VM_IDENTITY, annotation: ["Annotation", "Notes"] };
 const ALLOCATION = { reserved: ["Reservation"], limit: ["Limit"], shares: ["Level", "SharesLevel"] };
@@ -296,7 +296,10 @@ export function isEmptyOrOneOf(text: string | undefined, ...values: string[]): b
   return text === undefined || values.includes(text.toLowerCase().replaceAll(" ", ""));
 }
 
-/** Returns whether a row is a sum that a user has added. Such a row has none of the columns `marks`. */
+/**
+ * Returns whether `row` is a totals row that a user added: its name contains a word such as "total", and its
+ * cells in the columns `marks` are empty.
+ */
 export function isTotal<K extends string>(row: Pick<RowReader<K | "name">, "text">, ...marks: K[]): boolean {
   const isBare = marks.every((key) => row.text(key) === undefined);
   return isBare && /\b((sub)?totals?|sum|summe|gesamt|ergebnis)\b/i.test(row.text("name") ?? "");

@@ -11,7 +11,10 @@ import { isPoweredOn } from "./rvtools-vms.ts";
 
 const NAMES_MAX = 3;
 
-/** Reports the `unmatched` rows of VMs, and the rows of networks whose host is not listed. */
+/**
+ * Adds notes about the `unmatched` rows, which belong to no VM in vInfo, and about vNIC and vPort rows whose
+ * host is not in the export.
+ */
 export function reportUnmatchedRows(
   inventory: Inventory,
   { clusters, hostIn, rowsOf }: CheckedExport,

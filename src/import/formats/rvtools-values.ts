@@ -9,7 +9,10 @@ import { VSPHERE_VALUES } from "./vsphere-enumerations.ts";
 
 type EnumeratedKey = keyof typeof VSPHERE_VALUES;
 
-/** Replaces a number or another spelling in an enumerated column with the name in the vSphere API. */
+/**
+ * Returns the vSphere API name for the value `text` in the enumerated column `key`, which may be a number or
+ * another spelling. Returns undefined for other columns and unknown values.
+ */
 export function toVsphereSpelling(key: string, text: string): string | undefined {
   return Object.hasOwn(VSPHERE_VALUES, key)
     ? knownValueOf(VSPHERE_VALUES[key as EnumeratedKey], text)

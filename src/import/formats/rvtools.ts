@@ -273,7 +273,10 @@ class RvtoolsExport {
     return sheetTables.flatMap((table) => rowReadersOf(table, sheet.columns, needed, toVsphereSpelling));
   }
 
-  /** Returns whether the export has `sheet` with all `columns`. A sheet without a header is an empty one. */
+  /**
+   * Returns whether the export has `sheet` with all `columns`. A sheet without a header row is treated as
+   * empty, and passes.
+   */
   #has<K extends string>(sheet: Sheet<K>, columns: readonly K[]): boolean {
     const hasColumns = ({ header }: InputTable): boolean =>
       header.length === 0 || columns.every((key) => columnOf(header, sheet.columns[key]) >= 0);
@@ -376,7 +379,8 @@ class RvtoolsExport {
   }
 
   /**
-   * Finds the host that a row names. Hosts with one name are identified by vCenter, datacenter and cluster.
+   * Finds the host that `row` names. Hosts that share a name are told apart by vCenter, datacenter and
+   * cluster.
    */
   #findHost(row: HostReference): ListedHost | undefined {
     const candidates = this.#spellings(row.text("host") ?? "").flatMap((name) => this.#named.get(name) ?? []);

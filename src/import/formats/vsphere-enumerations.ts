@@ -1,6 +1,6 @@
 /**
- * The values of vSphere's enumerated fields (govmomi, vim25/types/enum.go), under their headings in RVTools.
- * Some workbooks have a value's position instead of its name, if the API gives the field an enumerated type.
+ * The values of vSphere's enumerated fields (govmomi, vim25/types/enum.go), with their RVTools headings. For
+ * fields that are enums in the API, some workbooks hold a value's zero-based index instead of its name.
  */
 import type { Enumeration } from "./enumerations.ts";
 

@@ -48,7 +48,8 @@ const WITHOUT_VCLS_RELEASE = 900;
  * `cause` is a clause that says why. Recent releases do not need vCLS, and are left unchanged.
  */
 export function stopDrsWithoutAgents(cluster: InventoryCluster, cause: string): void {
-  // What matters is the release of vCenter, which is at least that of its newest host.
+  // The need for vCLS depends on the vCenter release, which is at least as new as the newest host's ESXi
+  // release.
   if (cluster.hosts.some(({ version }) => (esxiRelease(version) ?? 0) >= WITHOUT_VCLS_RELEASE)) return;
   cluster.drsOutage = `DRS does not work in ${cluster.name} while ${cause}`;
   applyDrsOutage(cluster);

@@ -1,6 +1,6 @@
 /**
- * Turns vSAN fault domains into locations. A fault domain becomes a rack, unless the location data has the
- * racks. It then becomes a row that contains them. The halves of a stretched cluster are also sites.
+ * Turns vSAN fault domains into locations. A fault domain becomes a rack or, if the location data already
+ * gives the racks, a row that contains them. The two halves of a stretched cluster also become sites.
  */
 
 import { grouped } from "../../text/format/grouped.ts";
@@ -17,7 +17,10 @@ import { fillSharedLocations } from "./places.ts";
 import { usesVsan } from "./witnesses.ts";
 
 interface VsanFaultDomain {
-  /** The name of the fault domain's location, which has a prefix if the name recurs elsewhere. */
+  /**
+   * The name of the location that the fault domain becomes. It gets a prefix if another datacenter has a
+   * fault domain of the same name.
+   */
   name: string;
   readonly cluster: InventoryCluster;
   readonly hosts: readonly InventoryHost[];
@@ -74,7 +77,7 @@ function faultDomainsOf(inventory: Inventory, cluster: InventoryCluster): VsanFa
 }
 
 /**
- * Returns a text that is equal for fault domains that would become the same location. It ignores zones,
+ * Returns a key that is shared by fault domains that would become the same location. It ignores zones,
  * because a single zone is not modeled and so separates nothing.
  */
 function keyOf({ name, hosts: [{ place }] }: VsanFaultDomain): string {
@@ -111,8 +114,8 @@ function isTwoNode({ witness, hosts }: InventoryCluster): boolean {
 }
 
 /**
- * Makes each fault domain of one cluster a location that contains its racks, at a level that the location
- * data leaves free. Returns that level, or undefined if no new location is needed or possible.
+ * Turns each fault domain of one cluster into a location that contains its racks, at a level that the
+ * location data does not use. Returns that level, or undefined if no new location is needed or possible.
  */
 function enclose(domains: readonly VsanFaultDomain[], all: readonly InventoryHost[]): Level | undefined {
   const [{ cluster }] = domains;
@@ -165,13 +168,16 @@ function matches(domains: readonly VsanFaultDomain[], level: Level): boolean {
   );
 }
 
-/** Returns a text that identifies the location of `host` at `level`, including the locations around it. */
+/** Returns a key that identifies the location of a host at `level`, including the enclosing locations. */
 function pathOf({ place }: InventoryHost, level: Level): string {
   const levels = level === "zone" ? [level] : INVENTORY_LEVELS.slice(0, INVENTORY_LEVELS.indexOf(level) + 1);
   return JSON.stringify(levels.map((kind) => place[kind]?.toLowerCase()));
 }
 
-/** Returns true if different racks have the same name. A new row around them would change their prefixes. */
+/**
+ * Returns true if different racks have the same name. The estate tells such racks apart by a prefix, which a
+ * new enclosing row would change.
+ */
 function hasRepeatedRackNames(hosts: readonly InventoryHost[]): boolean {
   return grouped(hosts, ({ place }) => place.rack?.toLowerCase()).some(
     ([name, same]) => name !== undefined && new Set(same.map((host) => pathOf(host, "rack"))).size > 1,

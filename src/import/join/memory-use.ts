@@ -1,12 +1,15 @@
-/** Completes the memory that VMs really use, on the platforms that overcommit memory without a limit. */
+/**
+ * Estimates the actual memory use of VMs that have no measurement, on the platforms that overcommit memory
+ * without a limit.
+ */
 import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { InventoryCluster } from "../inventory.ts";
 
 /**
- * Gives every VM its `usedMemory`, and records whether the exports measure all hosts or all VMs. VMs without
- * a measurement share the rest of their host's use in proportion to their sizes. If that rest is unknown or
- * not positive, they are assumed to use all their memory.
+ * Gives every VM its `usedMemory`, and records whether the exports measure all hosts or all VMs. A host's
+ * unexplained memory use is divided among its unmeasured VMs in proportion to their sizes. If that amount is
+ * unknown or not positive, they are assumed to use all their memory.
  */
 export function completeMemoryUse({ platform, hosts, vms, facts }: InventoryCluster): void {
   if (platform !== "vsphere" && platform !== "proxmox") return;

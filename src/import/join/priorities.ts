@@ -5,7 +5,10 @@ import type { Inventory, InventoryCluster, Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 
 const MEDIUM = PRIORITIES.indexOf("medium");
-/** The value of a class that is not exported. Most classes are above the default of 0. */
+/**
+ * The value assumed for a priority class that is missing from the exports. Most classes are above the default
+ * of 0.
+ */
 const ASSUMED_VALUE = 1;
 
 export function rankPriorities({ vms }: InventoryCluster, inventory: Inventory): void {
@@ -13,8 +16,8 @@ export function rankPriorities({ vms }: InventoryCluster, inventory: Inventory):
   const classValueOf = ({ priorityClass }: Vm): number =>
     priorityClass ? (priorityClass.value ?? ASSUMED_VALUE) : 0;
   const values = [...new Set(vms.map(classValueOf))].sort((a, b) => b - a);
-  // The class value 0 maps to the priority "medium", and shifts only if too many other values lie above or
-  // below it.
+  // The class value 0 maps to the priority "medium", unless there are too many higher or lower values to fit
+  // on one side of "medium".
   const above = values.filter((value) => value > 0).length;
   const first = Math.max(0, Math.min(MEDIUM - above, PRIORITIES.length - values.length));
   const rankOf = (vm: Vm): number =>

@@ -65,7 +65,10 @@ function joinMetroArrays(inventory: Inventory, cluster: InventoryCluster): void 
   );
 }
 
-/** Returns true if the soft VM-host rules use two host groups that together are exactly the cluster. */
+/**
+ * Returns true if the soft VM-host rules use exactly two host groups, and each host of the cluster is in
+ * exactly one of them.
+ */
 function hasTwoHostGroups({ rules, hosts }: InventoryCluster): boolean {
   const groups = grouped(
     rules.flatMap((rule) => (rule.kind === "on" && !rule.must && rule.hosts?.length ? [rule.hosts] : [])),

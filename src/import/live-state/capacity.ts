@@ -14,8 +14,8 @@ import { type Amounts, type InventoryHost, maxOf, type Vm } from "../inventory.t
 import type { ClusterDraft, SiteDraft } from "./draft.ts";
 
 /**
- * One reading of what a cluster's hosts offer and its VMs occupy. Each function receives a host or VM of the
- * imported scenario, and returns the fields to override.
+ * One estimate of the capacity of a cluster's hosts and the reservations of its VMs. Each function receives
+ * an exported host or VM and its counterpart in the model, and returns the fields to override.
  */
 interface Claims {
   readonly ofHost: (
@@ -26,34 +26,38 @@ interface Claims {
     vm: Vm,
     modeled: InstanceGroup,
   ) => Partial<Pick<InstanceGroup, "reservedCpu" | "reservedMemory" | "usedMemory">>;
-  /** See `Cluster.usedMemoryLimit`. */
+  /**
+   * The share of a host's memory that a drain may fill with memory that guests really use. See
+   * `Cluster.usedMemoryLimit`.
+   */
   readonly usedMemoryLimit?: number;
 }
 
 interface Capacity {
   readonly cautious: Claims;
   /**
-   * The larger capacities that are consistent with the exports, in ascending order. `unless` is the clause
-   * that states the condition under which one applies.
+   * The more optimistic estimates that are also consistent with the exports, in ascending order of capacity.
+   * `unless` is the condition under which an estimate applies, worded to follow "unless".
    */
   readonly lenient?: readonly (Claims & { readonly unless: string })[];
-  /**
-   * The description of a host without room, as the words after "is", such as "too full by real memory use".
-   */
+  /** Describes a host without room, in words that follow "is", such as "too full by real memory use". */
   readonly whyFull?: string;
   readonly whyCpuFull?: string;
 }
 
-/** The share of its memory up to which a host is taken to work without swapping. It is an assumption. */
+/** The share of a host's memory that is assumed to be usable without swapping. */
 const SAFE_USE = 0.9;
-/** An allocation ratio that stands for no limit. It is finite, because the weighers compare free capacity. */
+/**
+ * An allocation ratio that stands for no limit. It is finite, because Nova's weighers rank hosts by their
+ * free capacity.
+ */
 const ANY_RATIO = 1000;
 
 const AS_IN_ESTATE: Claims = { ofHost: () => ({}), ofVm: () => ({}) };
 
 /**
- * Applies the cautious estimate of a cluster's capacity to the draft, and records the lenient ones as
- * assumptions that can be lifted. Returns the wording for a full host.
+ * Applies the cautious estimate of a cluster's capacity to the draft, and records each lenient estimate as an
+ * alternative for `whatif` to try. Returns the phrases that describe a full host.
  */
 export function addCapacity(
   draft: SiteDraft,
@@ -177,8 +181,8 @@ function byMemoryUse({ source: { vms, facts } }: ClusterDraft): Capacity {
 }
 
 /**
- * Returns the capacity of an OpenStack cluster. A host without an inventory is certain to allow only the
- * ratios that the fullest host has now, and at least 1.
+ * Returns the capacity of an OpenStack cluster. For hosts without a Placement inventory, the cautious
+ * allocation ratios are the highest that any such host has reached now, and at least 1.
  */
 function byAllocationRatios(model: Model, { source, hosts }: ClusterDraft): Capacity {
   const vmsOn = new Map(grouped(source.vms, ({ host }) => host));

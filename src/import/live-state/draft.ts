@@ -1,5 +1,6 @@
 /**
- * Holds a live site while it is being built: the compiled import, to which each reader adds what it knows.
+ * Holds a `LiveSite` while it is being built. It starts as the compiled estate, and the other modules in this
+ * folder add the live state.
  */
 
 import type {
@@ -104,7 +105,10 @@ export class SiteDraft implements LiveSite {
     return this.#members.get(`${cluster}/${group}`) ?? [];
   }
 
-  /** Starts `instance` on `host`, or leaves it without one. */
+  /**
+   * Sets the host on which `instance` is at the start of the simulation. If `host` is undefined, the instance
+   * starts unplaced.
+   */
   place(instance: number, host: number | undefined): void {
     this.model.instances[instance] = {
       ...this.model.instances[instance],

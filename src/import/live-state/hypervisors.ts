@@ -40,8 +40,8 @@ export function addHypervisors(draft: SiteDraft, written: WrittenCluster, names:
     table: CHECK_TABLES[source.platform],
     name: source.name,
     missingInputs: missingInputsOf(source),
-    // The platforms without a limit on memory overcommit have a known order, that of DRS or HA, in which the
-    // imported scenario already lists the VMs.
+    // The migration order is known only on platforms that overcommit memory without a limit. There, the
+    // imported scenario already lists the VMs in the order that DRS or HA uses.
     isOrderUnknown: platformDefaultsOf(source.platform).overcommit.memory < Infinity,
     ...addDatastoreReplicas(draft, cluster),
     ...addCapacity(draft, cluster),
@@ -91,7 +91,7 @@ function addHosts(draft: SiteDraft, { source, hosts }: ClusterDraft, names: Esta
 }
 
 /**
- * Returns why a host accepts no new VMs or pods, or undefined if nothing closes it. `node` is the Kubernetes
+ * Returns why a host accepts no new VMs or pods, or undefined if it accepts them. `node` is the Kubernetes
  * object of a host that is a KubeVirt hypervisor or a bare-metal node.
  */
 function whyClosed(host: InventoryHost, node: KubernetesNode | undefined): SiteHost["closed"] {

@@ -30,9 +30,9 @@ export function addLocations(
     const domain = domainNamed.get(name) as number;
     const indexes = hosts.flatMap((host) => indexOf.get(host) ?? []);
     draft.targets.push({ name: called, aliases: [name], kind, hosts: indexes, domain });
-    // Finds the hosts that may be in this domain although they have no location. For zones and vSAN fault
-    // domains, only hosts of the same cluster qualify. A table of locations should cover all hosts, so any
-    // host qualifies.
+    // Find the hosts without a location that may be in this domain. For zones and vSAN fault domains, only
+    // hosts of the same cluster are candidates. If a location table was imported, it should cover all hosts,
+    // so any host is a candidate for the other kinds.
     const peers =
       kind === "zone" || inventory.places.length === 0
         ? clusters.flatMap(({ source }) =>

@@ -1,6 +1,6 @@
 /**
- * Finds the nodes and hosts of a roll by their names, by wildcards, by a location or cluster, or by their
- * labels.
+ * Selects the nodes and hosts for `whatif` to drain in turn (a roll), by name, wildcard, location, cluster or
+ * label selector.
  */
 import type { LiveSite, SiteTarget } from "../../analysis/whatif/site.ts";
 import { NODE_PREFIX, targetNamed, targetsMatchingName } from "../../analysis/whatif/targets.ts";

@@ -3,7 +3,10 @@ import type { Part } from "../../model/services.ts";
 import { availabilityTest } from "../../model/structure/terms.ts";
 import type { SiteDraft } from "./draft.ts";
 
-/** Returns a test of whether a component is up in the state that the draft has so far. */
+/**
+ * Returns a predicate that tests whether a component is up at export time, according to the live state added
+ * to the draft so far.
+ */
 export function exportedAvailability(draft: SiteDraft): (part: Part) => boolean {
   const { model, hosts, instances, brokenStaticPods } = draft;
   const brokenNodeVms = new Set(

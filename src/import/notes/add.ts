@@ -6,7 +6,10 @@ import type { NoteDefinition } from "./definition.ts";
 type WithNotes = Pick<Inventory, "notes">;
 
 interface NoteOptions extends NoteScope {
-  /** Prints an assumption as a warning, because the exports give a reason to doubt it. */
+  /**
+   * If true, the note is printed as a warning instead of an assumption, because the exports give a reason to
+   * doubt it.
+   */
   readonly isWarning?: boolean;
   /** Marks a case that cannot change a verdict of `whatif`, such as a constraint that is only preferred. */
   readonly isPreference?: boolean;
@@ -14,7 +17,10 @@ interface NoteOptions extends NoteScope {
   readonly noun?: string;
 }
 
-/** The options of a note. They are required if its text quotes details. */
+/**
+ * The trailing options argument of the functions that create a note. It is required, and must include
+ * `details`, if the note's text uses details.
+ */
 export type NoteArguments<Code extends NoteCode> =
   NoteDetails<Code> extends undefined
     ? [options?: NoteOptions]

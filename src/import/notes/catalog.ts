@@ -13,7 +13,7 @@ import { UNUSED_INPUT_NOTES } from "./unused.ts";
 import { VSPHERE_NOTES } from "./vsphere.ts";
 import { WORKLOAD_NOTES } from "./workloads.ts";
 
-/** The definitions under the headings of the reference page. */
+/** The note definitions, grouped by the headings of docs/reference/gaps.md. */
 export const NOTES_BY_SUBJECT = {
   Files: FILE_NOTES,
   "Unused input": UNUSED_INPUT_NOTES,
@@ -46,5 +46,8 @@ export const NOTE_CATALOG = {
 
 export type NoteCode = keyof typeof NOTE_CATALOG;
 
-/** The values that the text of a note quotes besides its objects, or undefined if it quotes none. */
+/**
+ * The type of the values other than object names that appear in a note's text, or undefined if there are
+ * none.
+ */
 export type NoteDetails<Code extends NoteCode> = Parameters<(typeof NOTE_CATALOG)[Code]["text"]>[1];

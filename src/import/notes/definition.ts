@@ -61,7 +61,8 @@ export interface NoteDefinition {
    */
   readonly check?: CheckName;
   /**
-   * The gap's position among the most important gaps, which can change an answer most and are listed first.
+   * The gap's sort position, lowest first. Only the gaps that can change an answer most have a rank, and they
+   * are listed before all others.
    */
   readonly rank?: number;
   /** Whether the gap is listed after all gaps without this flag. */
@@ -72,7 +73,10 @@ export interface NoteDefinition {
    * Each entry declares the type of its own `details`.
    */
   readonly text: (subject: string, details: never) => string;
-  /** What the user can do, or null if only the general remedy applies. */
+  /**
+   * What the user can do about the problem. If it is null, the gap gets the default advice to correct the
+   * exports or override the estate.
+   */
   readonly remedy: string | null | ((details: never) => string | null);
   /**
    * Whether the remedy is stored with the gap but not printed by the import, which keeps the import's output

@@ -65,8 +65,8 @@ export function withVmRestrictions(
 }
 
 /**
- * Returns the scenario keys for a VM that cannot be live-migrated. One that blocks a drain also gets
- * `eviction: migrate`, or the platform could restart it instead.
+ * Returns the scenario keys for a VM that cannot be live-migrated. A VM that blocks a drain also gets
+ * `eviction: migrate`, because the platform could otherwise restart it.
  */
 function immovableSettingsOf(vm: Vm): Vm["settings"] {
   return { migration: "none", ...(findVmRestriction(vm, "blocks") && { eviction: "migrate" }) };
@@ -98,7 +98,10 @@ export function restrictedGroupLabelOf({
   return settings.runStrategy && RUN_STRATEGY_LABELS[settings.runStrategy];
 }
 
-/** Names the checks that confine a VM or keep it from migrating, for the comment on its group. */
+/**
+ * Returns the text for the YAML comment on a restricted VM's group, which says what limits its hosts or
+ * prevents its migration. Returns undefined for an unrestricted VM.
+ */
 export function whyRestricted({ cluster }: ClusterWriteContext, member: ClassifiedVm): string | undefined {
   const { vm, compatible, settings } = member;
   if (compatible === undefined && settings.migration === vm.settings.migration) return undefined;

@@ -25,7 +25,7 @@ export interface ClusterWriteContext {
    */
   readonly nodeStems: ReadonlySet<string>;
   readonly notes: Note[];
-  /** Whether each VM gets a group of its own, and each host its exact size. */
+  /** True for `whatif`, which gives each VM a group of its own and each host its exact size. */
   readonly keepsLiveState?: boolean;
 }
 

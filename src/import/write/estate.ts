@@ -37,7 +37,9 @@ import { type WrittenKubernetes, writeKubernetes } from "./workloads.ts";
 export const ESTATE_FILE = "estate.yaml";
 
 export interface Estate {
-  /** Present only for `whatif`. */
+  /**
+   * The mapping from inventory objects to their components in the estate. It is present only for `whatif`.
+   */
   readonly layout?: EstateLayout;
   readonly text: string;
   /** The real objects behind the names in `text`. An anonymous import has none. */
@@ -54,7 +56,7 @@ export interface Estate {
   /** The names in `text` of the clusters that run VMs. */
   readonly hypervisors: readonly string[];
   readonly services: readonly string[];
-  /** The services of workloads, with their calls. */
+  /** The services that were generated for Kubernetes workloads, with the calls between them. */
   readonly graph: readonly WrittenService[];
 }
 

@@ -21,8 +21,8 @@ interface GapScope extends Pick<ImportGap, "services" | "groups" | "clusters" | 
 export class GapScopes {
   readonly #withPods: readonly WrittenKubernetes[];
   /**
-   * Maps an object's type and exported name to the group that a workload became or, for other types, to the
-   * clusters that contain the object.
+   * Maps an object's type and exported name to its place in the estate: the instance group of a workload, or
+   * the clusters that contain any other object.
    */
   readonly #owners = new Map<NoteObjectType, Map<string, string[]>>();
   /** The dotted path of the group of each host and VM. */

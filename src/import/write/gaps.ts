@@ -18,12 +18,15 @@ const GENERAL_REMEDY =
 
 /** The kinds of notes, from the most to the least urgent. */
 const KINDS: readonly NoteKind[] = ["check", "assumed", "left out", "rounded"];
-/** The first rank of the gaps that have no rank in the catalog. */
+/** The base rank for gaps that have no `rank` in the catalog. It sorts them after the ranked gaps. */
 const UNRANKED = 100;
 const OBJECTS_MAX = 50;
 const TEXT_MAX = 900;
 
-/** Returns the entries of `gaps`, most important first, because an answer names only the first few. */
+/**
+ * Returns the YAML lines of the entries under `gaps`. The most important come first, because an answer names
+ * only the first few.
+ */
 export function gapLines(
   notes: readonly Note[],
   clusters: readonly WrittenCluster[],

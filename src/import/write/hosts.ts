@@ -132,7 +132,10 @@ function stoppedOn({ stopped = [], unlisted = {} }: InventoryHost, extraReserve:
   return [...stopped, rest].filter(({ cpu, memory }) => cpu || memory);
 }
 
-/** Returns the setting `stopped`, if any host has stopped servers. */
+/**
+ * Returns the cluster setting `stopped`, which lists the sizes of each host's stopped servers, or an empty
+ * list if there are none.
+ */
 export function stoppedSettingOf(
   { names }: ClusterWriteContext,
   groups: readonly HostGroup[],

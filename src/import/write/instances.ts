@@ -91,9 +91,9 @@ export function instanceGroups(
 }
 
 /**
- * Sorts the VMs by ascending memory use if the platform overcommits memory without a limit. A drain moves the
- * last VM first, so the large VMs find room first, as they would with a load balancer. The HA of Proxmox
- * VE moves its guests before anyone moves the others, in the order of their IDs as text.
+ * Orders the VMs for a drain, which moves the last VM first. If the platform overcommits memory without a
+ * limit, they are sorted by ascending memory use, so that large VMs find room first, as with a load balancer.
+ * Guests under Proxmox VE's HA move before all others, in the text order of their IDs.
  */
 function inDrainOrder({ cluster }: ClusterWriteContext, members: ClassifiedVm[]): ClassifiedVm[] {
   if (platformDefaultsOf(cluster.platform).overcommit.memory < Infinity) return members;

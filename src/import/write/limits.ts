@@ -72,8 +72,9 @@ export function overcommitSettingsOf(
 }
 
 /**
- * Returns the lowest allocation ratio of the hosts, but at least the ratio that is `used` now. A host without
- * one has the platform's `usual` ratio if the VMs fit within it, and otherwise one of `RATIOS` with headroom.
+ * Returns the overcommit limit for `kind`: the lowest Nova allocation ratio among the hosts, but at least the
+ * current ratio, `used`. For a host without an allocation ratio, the limit is the platform's default
+ * (`usual`) if the VMs fit within it, and otherwise the first of `RATIOS` that leaves headroom.
  */
 function overcommitLimitOf(
   { hosts }: InventoryCluster,

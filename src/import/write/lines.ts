@@ -31,7 +31,7 @@ export function yamlCommentLines(depth: number, text: string, hanging = "", mark
   return wrapPieces([start, ...text.split(" ")], `${start} ${hanging}`).map((line) => line.trimEnd());
 }
 
-/** Formats a list of arbitrary texts, each in quotes. */
+/** Formats the YAML entry `key: ["a", "b"]`, with each of `texts` quoted, as wrapped lines. */
 export function textList(depth: number, key: string, texts: readonly string[]): string[] {
   const indent = "  ".repeat(depth);
   const items = texts.map(
@@ -40,7 +40,10 @@ export function textList(depth: number, key: string, texts: readonly string[]): 
   return wrapPieces([`${indent}${key}:`, ...items], `${indent}    `);
 }
 
-/** Formats an arbitrary text in quotes. YAML reads each line break in it as one space. */
+/**
+ * Formats the YAML entry `key: "text"` as wrapped lines. YAML reads each line break from wrapping as one
+ * space.
+ */
 export function textEntry(depth: number, key: string, text: string): string[] {
   const indent = "  ".repeat(depth);
   return wrapPieces([`${indent}${key}:`, ...JSON.stringify(text).split(/(?<=\S) (?=\S)/)], `${indent}    `);

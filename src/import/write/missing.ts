@@ -82,7 +82,10 @@ export function missingDomainsIn(
   };
 }
 
-/** The note on each kind of missing domain, by the plural noun that the import prints. */
+/**
+ * The code of the import note for each kind of missing domain, keyed by the plural noun that the import
+ * prints.
+ */
 const MISSING_NOTES = {
   racks: "missing-racks",
   switches: "missing-switches",
@@ -93,7 +96,10 @@ const MISSING_NOTES = {
 
 type MissingKind = keyof typeof MISSING_NOTES;
 
-/** Returns a note for each missing kind, whose gap closes once the scenario has such a domain. */
+/**
+ * Returns an import note for each missing kind of failure domain. The note applies until the user adds such a
+ * domain to the scenario.
+ */
 export function missingNotes({ kinds }: MissingDomains): Note[] {
   return kinds.map((kind) => createNote(MISSING_NOTES[kind]));
 }

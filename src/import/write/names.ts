@@ -51,7 +51,10 @@ export class EstateNames {
     this.#assigned.set(item, this.reserve(this.verbatim(kind, name)));
   }
 
-  /** Returns the name of a Kubernetes object unchanged, unless a scenario would misread it. */
+  /**
+   * Returns a Kubernetes object's `name` unchanged, or a sanitized name if a scenario would misread it or the
+   * import is anonymized.
+   */
   verbatim(kind: string, name: string): string {
     const isUsable =
       /^[a-z\d][a-z\d.-]{0,149}$/i.test(name) && !name.includes("..") && Number.isNaN(Number(name));

@@ -16,7 +16,7 @@ import { EstateNames, sortByName, toNameRanges } from "./names.ts";
 
 export interface NodeGroup {
   readonly name: string;
-  /** The nodes with their names in estate.yaml. Nested nodes are in the order of their VMs. */
+  /** Maps each node to its name in estate.yaml. Nodes that run in VMs are in the order of those VMs. */
   readonly nodes: ReadonlyMap<KubernetesNode, string>;
   /** The allocatable CPU and memory of each node. */
   readonly size: Size;
@@ -30,7 +30,10 @@ const SIZE_TOLERANCE = 0.05;
 const ZONE_LABEL = "topology.kubernetes.io/zone";
 const REGION_LABEL = "topology.kubernetes.io/region";
 
-/** Returns a group for each host group and each instance group in `clusters` that consists of nodes. */
+/**
+ * Returns a node group for each host group or instance group in `clusters` whose members are nodes of this
+ * Kubernetes cluster.
+ */
 export function nodeGroupsOf(
   context: KubernetesWriteContext,
   clusters: readonly WrittenCluster[],
@@ -71,7 +74,10 @@ export function nodeGroupsOf(
   ]);
 }
 
-/** Returns the mean allocatable size of `nodes`. A nested node cannot be larger than its `machine`. */
+/**
+ * Returns the mean allocatable CPU and memory of `members`. If the nodes run in VMs (`isNested`), the result
+ * is capped at the VM size, `machine`.
+ */
 function allocatableOf(
   context: KubernetesWriteContext,
   members: NodeGroup["nodes"],
@@ -110,13 +116,13 @@ export function writtenSize({ cpu, memory }: Size): RawMap {
 }
 
 /**
- * Assigns names in estate.yaml to the node labels that the workloads and the node controller use, and
- * generates each node group's values for them.
+ * Names the node labels that workloads and the Kubernetes node controller use, and generates each node
+ * group's label values for estate.yaml.
  */
 export class TopologyLabels {
   /**
-   * The value of the cluster's key `zone`. It is set only if the node controller's zones differ from those of
-   * the zone label, because a zone name recurs in several regions.
+   * The value of the cluster's `zone` key, which names the label that defines the node controller's zones. It
+   * is set only if the same zone name occurs in several regions, so that the zone label alone is ambiguous.
    */
   readonly zoneKey: string | undefined;
   readonly hasZones: boolean;
@@ -156,7 +162,8 @@ export class TopologyLabels {
       hosts?.every((host) => domains.placeOf(host, "zone") && host.place.zone === host.node?.object.zone),
     );
     if (!areInZones && (this.hasZones || domains.has("zone") || [...this.#keys.values()].includes("zone")))
-      // Without any zone label, Kubernetes sees one zone, whatever the zones of the hosts are.
+      // If no node has a zone label, all get the same one, because Kubernetes then sees a single zone even if
+      // the hosts span several.
       this.#add("zone", ({ zone }) => zone ?? (this.hasZones ? undefined : "unlabeled"));
     // The node controller tells zones of the same name apart by their regions.
     const regionAndZone = ({ labels, zone }: KubernetesNode): string =>
@@ -166,7 +173,10 @@ export class TopologyLabels {
     if (this.zoneKey !== undefined) this.#add(this.zoneKey, regionAndZone);
   }
 
-  /** Returns the name of a topology key in estate.yaml, or undefined if no node there has that label. */
+  /**
+   * Returns the name that estate.yaml uses for the Kubernetes topology key `key`, or undefined if no imported
+   * node has that label.
+   */
   nameOf(key: string): string | undefined {
     return this.#keys.get(key);
   }

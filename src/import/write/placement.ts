@@ -102,8 +102,8 @@ function apartBy(
 ): RawMap {
   const over = rule.byZone && places.zone > 1 ? "zone" : "host";
   addNote(context, "zone-rules-per-host", rule.byZone && over === "host" ? [rule] : []);
-  // A KubeVirt VM whose term selects only other VMs gets a strict spread rule. With `apart`, it would also
-  // avoid its own pod, and could not migrate within its zone.
+  // If a KubeVirt VM's anti-affinity term selects only other VMs, use a strict spread rule. With `apart`, the
+  // VM would also avoid its own pod, and so could not migrate within its zone.
   const isMutualOnly = rule.selectsOwnPod === false && over === "zone";
   if (rule.must && count <= places[over])
     return isMutualOnly ? { spread: { over, strict: true } } : { apart: over };

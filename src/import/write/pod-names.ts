@@ -1,4 +1,7 @@
-/** Names the workloads of one cluster, and the tags that stand for several of them. */
+/**
+ * Names the workloads of one Kubernetes cluster, and creates tags through which a scenario can refer to
+ * several workloads at once.
+ */
 
 import { normalizeName } from "../../scenario/compile/names.ts";
 import { sharedTagName } from "../../scenario/load/imported-names.ts";
@@ -59,7 +62,10 @@ export class PodNames {
     return this.#ofWorkload.has(id);
   }
 
-  /** Returns the name for the pods of the workloads `ids`, which is a tag if there are several. */
+  /**
+   * Returns the name by which a scenario refers to the pods of the workloads `ids`: the workload's name if
+   * there is one workload, or a shared tag if there are several.
+   */
   of(ids: readonly number[]): string | undefined {
     if (ids.length === 1) return this.#ofWorkload.get(ids[0]);
     if (!this.#ofList.has(ids)) {
@@ -69,7 +75,7 @@ export class PodNames {
     return this.#ofList.get(ids);
   }
 
-  /** Returns the tags that `of` has given to the workload `id` so far. */
+  /** Returns the tags that calls to the method `of` have added to the workload `id` so far. */
   tagsOf(id: number): readonly string[] {
     return this.#tags.get(id) ?? [];
   }

@@ -20,7 +20,10 @@ import type { PodNames } from "./pod-names.ts";
 export interface WrittenService {
   readonly name: string;
   readonly role: InventoryService["role"];
-  /** `source` is the variable or other evidence for the call. An anonymous import has none. */
+  /**
+   * The calls that this service makes to other services. `source` is the evidence for a call, such as a
+   * variable, and is omitted in an anonymized import.
+   */
   readonly calls: readonly {
     readonly name: string;
     readonly source?: string;
@@ -120,8 +123,8 @@ export class PodServices {
   }
 
   /**
-   * Returns the YAML and the calls of each service of `cluster`. `api` is the name of the service of its
-   * control plane.
+   * Returns the YAML lines and outgoing calls of each service in `cluster`. `api` names the service that
+   * represents the cluster's control plane.
    */
   written(cluster: string, api: string | undefined): WrittenService[] {
     const tooDeep = this.#tooDeep();
@@ -144,8 +147,9 @@ export class PodServices {
   }
 
   /**
-   * Returns the value of a service's key `application`. An imported entry point already lists its assumed
-   * calls, so it becomes an application of its own, which prevents further calls from being assumed.
+   * Returns the value of a service's `application` key. An imported entry point already lists the calls that
+   * it is assumed to make. It therefore gets its own application, so that no further calls are assumed for
+   * it.
    */
   #applicationsOf(service: InventoryService, name: string): string | readonly string[] | undefined {
     const { names, prefix } = this.#context;
@@ -164,7 +168,10 @@ export class PodServices {
     return [...calls.keys()].filter((called) => this.#names.has(called));
   }
 
-  /** Returns the services whose calls must be optional, because a scenario limits the length of a chain. */
+  /**
+   * Returns the services whose calls must be made optional to keep chains of required calls within
+   * `DEPTH_MAX`.
+   */
   #tooDeep(): Set<InventoryService> {
     const all = [...this.#names.keys()];
     const positions = new Map(all.map((service, i) => [service, i]));

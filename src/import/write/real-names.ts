@@ -1,4 +1,6 @@
-/** Collects the real objects behind the names in estate.yaml. */
+/**
+ * Maps the names in estate.yaml to the real objects that they stand for, such as hosts and Kubernetes nodes.
+ */
 import type { RealCluster, RealHost, RealNames } from "../../scenario/real-names.ts";
 import type { KubernetesNode } from "../node.ts";
 import type { WrittenCluster } from "./cluster.ts";

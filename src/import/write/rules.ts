@@ -59,8 +59,9 @@ export function constraintsOf(context: ClusterWriteContext): Map<Vm, VmConstrain
 }
 
 /**
- * Gives the VMs of each affinity group a label, and returns the rules that the labels express. A group is
- * omitted if one of its VMs has anti-affinity, whose instance group a label would split.
+ * Labels the VMs of each affinity group, and returns the rules that the labels express. An affinity group is
+ * skipped if any of its VMs also has an anti-affinity rule, because a label would split that rule's instance
+ * group.
  */
 function addAffinityLabels(
   { cluster, groupNames }: ClusterWriteContext,

@@ -13,24 +13,28 @@ const MESH_MAX = 4;
 export class EstateSites {
   readonly #domains: EstateDomains;
   readonly #names: EstateNames;
-  /** The lines of the witnesses and arrays that a cluster uses, by the name of their entry. */
+  /**
+   * The YAML lines that declare each witness and each pair of arrays in use, keyed by its name under
+   * `domains`.
+   */
   readonly #entries = new Map<string, string[]>();
   /** The name of each pair of arrays, by its sites. Clusters that span the same sites share the arrays. */
   readonly #pairs = new Map<string, string>();
-  /** The lines of each link, by the names of its two ends. */
+  /** The YAML lines that declare each link, keyed by the names of its two ends. */
   readonly #links = new Map<string, string[]>();
   readonly linkNames: string[] = [];
   /** The locations at the ends of all links, including the links that `missingLinks` only proposes. */
   readonly #ends = new Set<string>();
   readonly #used = new Set<StorageWitness | InventoryHost>();
   /**
-   * The location of each witness that is in the same location as hosts of the estate, by the witness's name.
+   * Maps a witness's name to its location. It covers only witnesses that share a location with hosts of the
+   * estate.
    */
   readonly #witnessPlaces = new Map<string, string>();
 
   /**
-   * Names the witnesses of `clusters` first, so that a witness keeps its name if a group would have the same
-   * one.
+   * Names the witnesses of `clusters` before any group is named, so that the witness keeps its name if the
+   * two clash.
    */
   constructor(clusters: readonly InventoryCluster[], domains: EstateDomains, names: EstateNames) {
     this.#domains = domains;
@@ -67,8 +71,8 @@ export class EstateSites {
   }
 
   /**
-   * Links the two `sites`, which are locations at `level`, to each other and to the site of the witness.
-   * Returns false, and adds no link, if a scenario cannot have these links beside the earlier ones.
+   * Links the two `sites`, which are locations at `level`, to each other and to the witness's site. Returns
+   * false and adds nothing if `#canLink` rejects these links in combination with the existing ones.
    */
   connect(sites: readonly string[], level: Level, witness: StorageWitness | InventoryHost): boolean {
     const machines = "hosts" in witness ? witness.hosts : [witness];
@@ -114,7 +118,9 @@ export class EstateSites {
       .flatMap(([, [[a, b]]]) => yamlEntryLines(1, this.#linkName(a, b), { between: [a, b] }));
   }
 
-  /** Returns the name of a location or witness, followed by the names of the locations around it. */
+  /**
+   * Returns `name`, which is a location or a witness, followed by the names of the locations that contain it.
+   */
   #chainOf(name: string): string[] {
     const place = this.#witnessPlaces.get(name);
     return place === undefined ? this.#domains.chainOf(name) : [name, ...this.#domains.chainOf(place)];

@@ -97,8 +97,8 @@ function sitesOf(
 }
 
 /**
- * Returns the site that continues when the link between the two fails. No export has that setting, but vSAN
- * names the fault domains Preferred and Secondary by default.
+ * Returns the site that keeps running if the link between the two `halves` fails. No export includes this
+ * setting, so it is inferred from names: vSAN calls its fault domains Preferred and Secondary by default.
  */
 export function preferredSite(
   context: StretchContext,

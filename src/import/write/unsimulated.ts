@@ -1,4 +1,6 @@
-/** Reports the lasting restrictions that `whatif` applies and an estate cannot express. */
+/**
+ * Adds an import note on VMs with permanent restrictions that `whatif` checks but an estate cannot express.
+ */
 
 import { UNSIMULATED } from "../../catalog/checks/definition.ts";
 import { CHECK_TABLES, type CheckName } from "../../catalog/checks/index.ts";
@@ -13,8 +15,8 @@ const DOUBTS: readonly VmFact["effect"][] = ["doubt", "migration doubt", "restar
 export function noteUnsimulatedChecks(context: ClusterWriteContext): void {
   const { cluster } = context;
   const { checks } = CHECK_TABLES[cluster.platform];
-  // Only checks of lasting restrictions are reported here. The others concern the state at export time, or
-  // have notes of their own.
+  // Report only the checks for permanent restrictions. The other checks concern the state at export time, or
+  // have their own notes.
   const isReported = (name: CheckName): boolean =>
     checks[name]?.simulation === "obeyed" || checks[name]?.simulation === UNSIMULATED;
   const ofCluster = clusterChecksOf(cluster).filter((name) => checks[name]?.simulation === UNSIMULATED);

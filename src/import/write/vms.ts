@@ -1,4 +1,4 @@
-/** Writes `vms`: the real VMs of each instance group. */
+/** Generates the scenario key `vms`, which lists the real VMs in each instance group. */
 
 import { applianceTest } from "../../catalog/appliances.ts";
 import { isMap } from "../../scenario/paths.ts";

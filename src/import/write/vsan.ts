@@ -40,7 +40,8 @@ export function vsanStorage(context: ClusterWriteContext): string | RawMap {
   else addNote(context, "stretched-vsan", [cluster], { details: { level: exact } });
   const layout = { copies: 2, apart, witness: sites.witness(witness, "vSAN witness") };
   const adaptiveQuorum = apart === "host" || hasAdaptiveQuorum(context) ? undefined : false;
-  // The hosts of a two-node cluster are normally cabled to each other, unless they are in different sites.
+  // Add no links if the fault domains match no level of location, or for a two-node cluster within one site,
+  // whose hosts are normally cabled directly to each other.
   if (exact === undefined || (hosts.length === 2 && exact !== "site"))
     return { vsan: { ...layout, adaptiveQuorum } };
   addStretchedClusterLinks(context, cluster, { halves: faultDomains, level: exact, witness });
@@ -48,7 +49,10 @@ export function vsanStorage(context: ClusterWriteContext): string | RawMap {
   return { vsan: { ...layout, preferred, adaptiveQuorum } };
 }
 
-/** Returns false if a host is older than ESXi 7.0 Update 3, which calls itself 7.0.3. */
+/**
+ * Returns whether vSAN's adaptive quorum is available. It is assumed to be, unless a host is older than ESXi
+ * 7.0 Update 3 (version 7.0.3).
+ */
 function hasAdaptiveQuorum(context: ClusterWriteContext): boolean {
   const { cluster } = context;
   const releases = cluster.hosts.flatMap(({ version }) => esxiRelease(version) ?? []);

@@ -25,7 +25,10 @@ const DEFAULT_COPIES = 3;
 
 export interface WrittenKubernetes {
   readonly source: InventoryKubernetes;
-  /** The cluster's name. If some nodes are physical, it takes the place of their bare-metal cluster. */
+  /**
+   * The Kubernetes cluster's name. If some nodes are physical hosts, this cluster replaces their bare-metal
+   * cluster and takes its name.
+   */
   readonly name: string;
   readonly lines: readonly string[];
   readonly workloads: readonly InventoryWorkload[];
@@ -37,10 +40,10 @@ export interface WrittenKubernetes {
 }
 
 /**
- * Generates the Kubernetes cluster whose nodes are hosts or VMs of `clusters`, or returns undefined if none
- * of them runs. `api` names the service of its control plane. The result is a function that finishes the
- * YAML, given how many more services the estate may have. It is deferred so that all clusters first name
- * their Deployments and StatefulSets.
+ * Starts generating the Kubernetes cluster whose nodes are hosts or VMs of `clusters`. Returns undefined if
+ * none of its nodes runs. `api` names its control plane's service. The returned function finishes the YAML,
+ * given how many more services the estate may have. This second step lets all clusters name their Deployments
+ * and StatefulSets first.
  */
 export function writeKubernetes(
   context: KubernetesWriteContext,
@@ -105,7 +108,8 @@ export function writeKubernetes(
     );
     proposals.complete(room, isAvoided);
     const groupNames = workloads.map(({ id }) => pods.of([id]) as string);
-    // Services and rules create the tags, so they are written before any workload's line.
+    // Generating services and placement rules adds tags to workloads, so it must happen before any workload's
+    // YAML is written.
     const services = proposals.written(name, api);
     const settings = workloads.map((workload) =>
       settingsOf(workload, { labels, pods, groups }, storageOf(workload)),
@@ -193,7 +197,10 @@ function noteAssumptions(
   );
 }
 
-/** Returns the value of the key `platform`, with the pod limit of most workers if it is not the default. */
+/**
+ * Returns the value of the `platform` key. It includes `maxPods` if the most common pod limit among the
+ * workers differs from the default.
+ */
 function platformOf(context: KubernetesWriteContext, nodes: readonly KubernetesNode[]): string | RawMap {
   const usual = Number(platformDefaultsOf("kubernetes").on.options.maxPods.otherwise.value);
   const workers = nodes.some(({ role }) => role === "worker")

@@ -1,7 +1,7 @@
 /**
- * Accumulates each service's downtime by the assumed failure rates and repair times that it is proportional
- * to. An outage occurs in proportion to the rate of every incident in its cut set, and to the time for which
- * each earlier incident leaves the service exposed. Each of its recovery phases scales with one duration.
+ * Accumulates each service's downtime, grouped by the assumed failure rates and repair times that scale it.
+ * An outage's frequency is proportional to the rate of every incident in its cut set, and to how long each
+ * earlier incident leaves the service exposed. Each recovery phase of the outage scales with one duration.
  */
 import { NONE } from "../../kernel/none.ts";
 import type {
@@ -78,7 +78,10 @@ interface TracedIncident {
   /** The failure mode that determines how long the incident lasts. */
   readonly failure: FailureScalings;
   readonly frequencies: readonly Scaling[];
-  /** The recovery of the first instance in the chain that was lost with its host. */
+  /**
+   * The recovery scalings of the first instance in the chain that went down with its host. Undefined if there
+   * is no such instance.
+   */
   readonly recovery: RecoveryScalings | undefined;
   /**
    * The assumed value that determines how long the incident keeps the last component of its chain down,
@@ -88,8 +91,8 @@ interface TracedIncident {
   readonly restore: Scaling;
   readonly isOfHost: boolean;
   /**
-   * The first service with data in the chain. Responders recover such a service differently from a single VM,
-   * so it has its own scalings.
+   * The scalings of the first service in the chain that holds data. Such a service has its own scalings
+   * because responders recover it differently from a single VM.
    */
   readonly data: DataScalings | undefined;
 }
@@ -179,7 +182,10 @@ export class AssumedDowntime {
     this.#addPhases(this.#byService[outages.service[row]].timesAll(frequencies), last, earlier, outages, row);
   }
 
-  /** Returns the failure mode that began an incident. The rows are sorted by replication and incident. */
+  /**
+   * Returns the failure mode that started `incident`. The binary search requires rows that are sorted by
+   * replication and incident.
+   */
   #failureIn(
     { rows, columns }: Rows<typeof INCIDENTS>,
     replication: number,
@@ -262,7 +268,8 @@ export class AssumedDowntime {
   }
 
   /**
-   * Interprets the chain in rows `first` to `end` (exclusive), which leads from an incident to the service.
+   * Derives an incident's scalings from its causal chain, which leads from the incident to the service and
+   * occupies rows `first` to `end` (exclusive).
    */
   #trace({ cause, part }: ColumnsOf<typeof CHAINS>, first: number, end: number): TracedIncident {
     const { firstInstance, recoveryOf, recoveries, firstQuorum, restores } = this.#assumptions;

@@ -89,7 +89,10 @@ export class AttributedDowntime {
   }
 }
 
-/** Adds the rows of complete replications to the `attributed` downtime of every service. */
+/**
+ * Adds the downtime and outages of complete replications to `attributed`, which has one accumulator per
+ * service.
+ */
 export function addAttributedDowntime(
   attributed: readonly AttributedDowntime[],
   levels: Levels,

@@ -18,7 +18,10 @@ export class CountedDowntime {
   readonly slo: BudgetObjective;
   /** The weighted share of the SLO's hours in which counted downtime occurred, per replication. */
   readonly shares = new NumberList();
-  /** The parts of `shares` by root cause. The index of a value is its replication. */
+  /**
+   * `shares` broken down by root cause, indexed by replication. Replications without outages are included in
+   * the numbering.
+   */
   readonly byCause = new Breakdown();
   /** The observed time of one replication that lies within the SLO's hours, in seconds. */
   readonly covered: number;
@@ -47,8 +50,9 @@ export class CountedDowntime {
 type Scope = Pick<BudgetObjective, "hours" | "excludesMaintenance" | "longest">;
 
 /**
- * Returns the start and end of an outage without the planned time that `scope` excludes. Planned time at the
- * start of the outage is removed there, and all other planned time is removed from its end.
+ * Returns the start and end of the part of an outage that counts against the SLO. If `scope` excludes
+ * maintenance, planned time at the beginning of the outage delays the start, and any other planned time is
+ * cut from the end.
  */
 function countedPart(scope: Scope, start: number, duration: number, planned: PlannedTime): [number, number] {
   if (!scope.excludesMaintenance) return [start, start + duration];
@@ -56,7 +60,10 @@ function countedPart(scope: Scope, start: number, duration: number, planned: Pla
   return [from, length < UNPLANNED_MIN ? from : from + length];
 }
 
-/** Returns the counted downtime of each replication in `log`, in seconds since the end of the warm-up. */
+/**
+ * Returns the spans of counted downtime for each replication in `log`. Times are in seconds since the end of
+ * the warm-up.
+ */
 export function countedHistories(log: OutageLog, scope: Scope): SampledHistory[] {
   const [starts, durations, weights, branches, previous, replications] = [
     log.starts,

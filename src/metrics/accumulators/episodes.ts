@@ -79,10 +79,9 @@ export function forEachOutagePartByPeriod(
 const ROUNDING = 1e-12;
 
 /**
- * The time for which an episode of outages blocks the next one after its own last outage, as a multiple of
- * the mean gap between its outages. The value lies between two cases. A k-of-n group blocks for two gaps (one
- * until the last repair, and one until the next episode's second failure), and a single point of failure for
- * one.
+ * How long an episode keeps the next one from starting after its last outage ends, as a multiple of the mean
+ * gap between its outages. The value is a compromise. A single point of failure blocks for one gap, and a
+ * k-of-n group for two (one until the last repair, and one until the next episode's second failure).
  */
 const TAIL_GAPS = 1.5;
 
@@ -142,8 +141,8 @@ export function branchEpisodes(
       gaps += weight * (start - before.end);
     });
   }
-  // The second term limits the tail when outages seldom repeat, because little time is then blocked, however
-  // long the gaps between them are.
+  // The second argument of `Math.min` caps the blocking time after an episode (`tail`). If episodes seldom
+  // have a second outage, little time is blocked, however long the gaps between outages are.
   const tail = links === 0 ? 0 : Math.min((TAIL_GAPS * gaps) / links, (span * links * periods) / chains ** 2);
   const episodes = {
     amounts: amounts.values(),

@@ -6,11 +6,17 @@ import { YEAR } from "../../text/units.ts";
 import { NumberList } from "./number-list.ts";
 import { wholeYears } from "./yearly-downtime.ts";
 
-/** The relative rounding error by which a difference of two times may differ from a limit that it equals. */
+/**
+ * The relative tolerance for comparing a duration with a limit. A duration is a difference of two times, so
+ * it has rounding error.
+ */
 export const DURATION_ROUNDING = 1e-7;
 
 export class Exceedances {
-  /** The number of whole periods in a replication. A period is a year, or else the whole replication. */
+  /**
+   * The number of whole periods in a replication. A period is a year, or the whole replication if that is
+   * scripted or shorter than a year.
+   */
   readonly periods: number;
   /**
    * The number of periods in the time span that the breach probability refers to. It is 1 unless a
@@ -19,7 +25,10 @@ export class Exceedances {
   readonly repeats: number;
   /** The number of periods with an exceedance on the nominal path, per replication. */
   readonly nominal = new NumberList();
-  /** The weighted number of branches with an exceedance per year, per replication. */
+  /**
+   * For each replication, the yearly rate of exceedances in branches. Each branch counts at most once, with
+   * its importance-sampling weight.
+   */
   readonly branched = new NumberList();
   /**
    * Returns the share of time in which an episode with an exceedance is in progress, and so prevents another
@@ -36,8 +45,8 @@ export class Exceedances {
   readonly #branches = new Set<number>();
 
   /**
-   * Times are in seconds. If `isScripted` is set, the breach probability is per replication instead of per
-   * year.
+   * `limit`, `warmUp` and `horizon` are in seconds. If `isScripted` is set, the breach probability is per
+   * replication instead of per year.
    */
   constructor(
     { kind, limit, isScripted }: Omit<RecoveryObjective, "years">,

@@ -24,7 +24,7 @@ export class LossAccumulator {
   readonly counts = new NumberList();
   /** The weighted seconds of writes lost, per replication. */
   readonly seconds = new NumberList();
-  /** Counts the years of the nominal path, and the branches, in which any data was lost. */
+  /** Tracks how often any data was lost, as exceedances of an RPO of zero. */
   readonly any: Exceedances;
   readonly byRecovery = new LossBreakdown();
   readonly byCause = new LossBreakdown();

@@ -1,7 +1,10 @@
 /** Links the outages that follow one another after a forced failure, also across nested branches. */
 import { NONE } from "../../kernel/none.ts";
 
-/** The columns `outage` and `previous_outage` of a row. */
+/**
+ * The numbers of an outage and of its predecessor in the chain, from the result columns `outage` and
+ * `previous_outage`.
+ */
 export interface OutageNumbers {
   readonly outage: number;
   readonly previous: number;
@@ -21,7 +24,7 @@ export interface ChainedOutage {
   index: number;
 }
 
-/** The chains of one service in one replication. */
+/** Links one service's outages into chains, within one replication. */
 export class OutageChains {
   readonly #byNumber = new Map<number, ChainedOutage>();
   readonly #latestByBranch = new Map<number, ChainedOutage>();

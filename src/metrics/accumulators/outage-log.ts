@@ -10,7 +10,7 @@ import type { ChainedOutage } from "./outage-chains.ts";
 /** The maximum number of outages stored per service. Each takes 56 bytes. */
 const OUTAGES_MAX = 200_000;
 
-/** The seconds of an outage in which planned work was the only reason for it. */
+/** The time, in seconds, during which an outage was due only to planned work. */
 export interface PlannedTime {
   readonly total: number;
   /** The part of `total` that passed before a failure contributed to the outage. */
@@ -35,7 +35,10 @@ export class OutageLog {
    * path.
    */
   readonly branches = new NumberList();
-  /** For each outage, the index of the one before it in its chain, or -1. */
+  /**
+   * For each outage, the index in this log of the previous outage in its chain (see `ChainedOutage`), or -1
+   * if there is none.
+   */
   readonly previous = new NumberList();
   readonly warmUp: number;
   readonly #outagesMax: number;

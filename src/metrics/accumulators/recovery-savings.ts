@@ -1,6 +1,7 @@
 /**
- * Accumulates a rough measure of the downtime that each assumed recovery saves. An outage in which responders
- * restore a quorum or restart an instance would otherwise last until its root cause is repaired.
+ * Roughly estimates the downtime saved by each manual recovery that the model assumes by default, such as
+ * restoring a quorum or restarting an instance. Without that recovery, the outage would last until its root
+ * cause is repaired.
  */
 import { timedSources } from "../../engine/rare-events/unforced-classes.ts";
 import { mean } from "../../kernel/distributions.ts";
@@ -36,7 +37,10 @@ export class RecoverySavings {
     }
   }
 
-  /** Adds the outage in `row`. `chain` holds the components through which it reached its service. */
+  /**
+   * Adds the outage in `row`. `chain` lists the components through which the failure propagated to the
+   * service.
+   */
   addOutage(outages: ColumnsOf<typeof OUTAGES>, row: number, chain: ArrayLike<number>): void {
     const repair = this.#repairs.get(outages.cause[row]);
     const hasRestore = outages.restore_s[row] > 0;

@@ -6,7 +6,10 @@ import type { ColumnsOf } from "../../tables/table.ts";
 import type { VIOLATIONS } from "../../tables/tables.ts";
 import { NumberList } from "./number-list.ts";
 
-/** Accumulates the violations of one placement rule. */
+/**
+ * One placement rule's seconds in violation (`violated`) and number of violations (`violations`), per
+ * replication.
+ */
 export class RuleAccumulator {
   readonly violated = new NumberList();
   readonly violations = new NumberList();

@@ -85,16 +85,19 @@ export interface ModelSummary {
   readonly softwareCauses?: readonly number[];
   readonly sources?: readonly SourceClass[];
   /**
-   * For each of `causes` that has wear-out or a calendar, the probability that it strikes a component in a
-   * year, a rollout or a scheduled demand. Other causes have 0.
+   * The failure probability of each of `causes` that wears out or follows a schedule: per component and year,
+   * per rollout, or per scheduled demand. It is 0 for other causes.
    */
   readonly regularChances?: readonly number[];
   /**
-   * For each service, the lasting effects that only natural failures reveal, because branches do not follow
-   * them.
+   * For each service, the harm that rare failures do after their branches have ended. A run observes this
+   * harm only when such a failure occurs without being forced.
    */
   readonly lastingEffects?: readonly (readonly LastingEffect[])[];
-  /** The outages that a prescan has found. Only a run without importance sampling has a prescan. */
+  /**
+   * The outages found by the prescan, which forces each class of failure to reveal what a run might miss.
+   * Only a run without importance sampling has a prescan.
+   */
   readonly prescanned?: readonly PrescannedOutage[];
   /** The business hours of the first repair crew in the scenario. */
   readonly hours?: Hours;
@@ -109,7 +112,10 @@ export interface ModelSummary {
   readonly cost?: Cost;
   readonly isMetricsOnly?: true;
   readonly assumptions?: Model["assumptions"];
-  /** Present if the model has assumed recoveries. */
+  /**
+   * Creates the accumulator of the downtime that the model's default manual recoveries save. Absent if the
+   * model assumes no such recovery.
+   */
   readonly createSavings?: () => RecoverySavings;
   /** The clusters whose rebalancer restarts instances that it could migrate. */
   readonly restartingClusters?: readonly string[];
@@ -313,7 +319,8 @@ export class RunAccumulator {
 }
 
 /**
- * Calls `visit` with each row of `outages`, and the range of its rows in `chains`, which has the same order.
+ * Calls `visit` with each row of `outages` and the range of rows in `chains` that belong to that outage. Both
+ * tables must list outages in the same order.
  */
 export function forEachChain(
   outages: Rows<typeof OUTAGES>,

@@ -51,7 +51,10 @@ export class ServiceAccumulator {
    */
   readonly yearly: YearlyDowntime;
   readonly outages: OutageLog;
-  /** The downtime that counts against each SLO with a window, an exclusion or hours. */
+  /**
+   * The counted downtime of each SLO that has a window, excludes maintenance or applies only in certain
+   * hours.
+   */
   readonly counted: readonly CountedDowntime[];
   /** The losses of data. Undefined unless the service has data whose loss is simulated. */
   readonly losses: LossAccumulator | undefined;
@@ -63,17 +66,20 @@ export class ServiceAccumulator {
    */
   synthesisEffort = 1;
   /**
-   * The lasting effects on the service that only natural failures reveal, because branches do not follow
-   * them.
+   * The harm that rare failures do to this service after their branches have ended. A run observes it only
+   * when such a failure occurs without being forced.
    */
   lastingEffects: readonly LastingEffect[] = [];
-  /** The outages of the service that a prescan has found. Only a plain run has a prescan. */
+  /**
+   * The service's outages found by the prescan, which forces each class of failure to reveal what a run might
+   * miss. Only a run without importance sampling has a prescan.
+   */
   prescanned: readonly PrescannedOutage[] = [];
   /** The duration of the longest outage from each root cause, in seconds. */
   readonly longestByCause = new Map<number, number>();
   /**
-   * Returns an upper bound on the share of time that is counted twice, once by the branches and once by the
-   * nominal paths.
+   * Returns an upper bound on the fraction by which importance sampling may overestimate downtime, because
+   * branches and nominal paths count some time twice.
    */
   overcountedShare = (): number => 0;
   /** The duration of the longest outage, in seconds. */
@@ -86,8 +92,8 @@ export class ServiceAccumulator {
    */
   hasBranches = false;
   /**
-   * For each root cause that has wear-out or a calendar, the probability that it strikes a component in a
-   * year, a rollout or a scheduled demand. Other causes have 0.
+   * The failure probability of each root cause that wears out or follows a schedule: per component and year,
+   * per rollout, or per scheduled demand. It is 0 for other causes.
    */
   regularChances: readonly number[] = [];
   readonly shareLimits: readonly ShareLimit[];
@@ -98,15 +104,21 @@ export class ServiceAccumulator {
   readonly limits: readonly number[];
   /**
    * For each of `limits`, the weighted downtime with each outage capped at that limit. `all` covers every
-   * cause, `regular` covers the frequent causes with wear-out or a calendar, and `forced` is the part of
-   * `regular` that occurred in branches.
+   * cause, `regular` covers the frequent causes that wear out or follow a schedule, and `forced` is the part
+   * of `regular` that occurred in branches.
    */
   readonly capped: readonly { all: number; regular: number; forced: number }[];
-  /** Whether the rows of unforced.arrow are added, so that `unforced` is complete. */
+  /**
+   * True if the rows of unforced.arrow are passed to `addUnforced`. Only then is the accumulator `unforced`
+   * complete.
+   */
   knowsUnforced = false;
   readonly #createUnforced: () => ServiceAccumulator;
   #unforced: ServiceAccumulator | undefined;
-  /** The chains of the latest replication. Undefined until it has an outage in a branch. */
+  /**
+   * Links the latest replication's outages in branches to their predecessors. Undefined until the first such
+   * outage.
+   */
   #chains: OutageChains | undefined;
 
   /**
@@ -208,8 +220,8 @@ export class ServiceAccumulator {
   }
 
   /**
-   * Returns the share of a year that is taken up by episodes of related outages, during which no new episode
-   * can start. Only episodes for which `combine` gives a nonzero total count.
+   * Returns the share of a year during which an ongoing episode of outages prevents a new one from starting.
+   * An episode is ignored if `combine` gives it a total of 0.
    */
   blockedShare(combine: CombineOutage): number {
     const span = Math.min(YEAR, this.observed);

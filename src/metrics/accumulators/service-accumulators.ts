@@ -18,11 +18,14 @@ export interface ObservedModel {
   readonly sources?: readonly SourceClass[];
   readonly regularChances?: readonly number[];
   /**
-   * For each service, the lasting effects that only natural failures reveal, because branches do not follow
-   * them.
+   * For each service, the harm that rare failures do after their branches have ended. A run observes this
+   * harm only when such a failure occurs without being forced.
    */
   readonly lastingEffects?: readonly (readonly LastingEffect[])[];
-  /** The outages that a prescan has found. Only a run without importance sampling has a prescan. */
+  /**
+   * The outages found by the prescan, which forces each class of failure to reveal what a run might miss.
+   * Only a run without importance sampling has a prescan.
+   */
   readonly prescanned?: readonly PrescannedOutage[];
   /** The time at which observation begins in each replication, in seconds. */
   readonly warmUp: number;

@@ -1,14 +1,14 @@
 /**
- * Describes how much error in synthesized years is tolerable for an SLO that must be met in a given share of
- * years or windows.
+ * Defines how much error an SLO on a share of years or windows tolerates in synthesized years. These years
+ * are built by pooling the episodes from importance sampling into a Poisson process.
  */
 import { secondsWithinHours } from "../../model/hours.ts";
 import type { BudgetObjective } from "../../model/services.ts";
 import { YEAR } from "../../text/units.ts";
 
 /**
- * The error that an SLO tolerates from pooling episodes into synthesized years, as a fraction of the breaches
- * that the SLO allows.
+ * The tolerated error in the number of breaches in synthesized years, as a fraction of the number that the
+ * SLO allows.
  */
 const TOLERATED_SHARE = 0.1;
 

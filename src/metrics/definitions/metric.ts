@@ -78,7 +78,10 @@ export interface FamilyValue {
   readonly value: Interval;
 }
 
-/** Estimates every metric in `catalog` from `source`, and returns the normalized intervals by metric name. */
+/**
+ * Estimates every metric in `catalog` from `source`. Returns the intervals by metric name, each passed
+ * through `normalizeInterval`.
+ */
 export function estimateAll<Source, Metrics extends MetricCatalog<Source>>(
   catalog: Metrics,
   source: Source,

@@ -123,8 +123,9 @@ function ofPlannedWork(metric: Metric<PlatformSource>): Metric<PlatformSource> {
 }
 
 /**
- * Returns the metric for the yearly hours by which planned work is delayed. It estimates a share of the time
- * of all hosts or changes (`of`), which gives an upper confidence bound even if nothing was delayed.
+ * Returns the metric for the hours per year by which planned work is delayed. The delay is estimated as a
+ * share of the combined time of all hosts or all changes, as `of` selects. This gives an upper confidence
+ * bound even if nothing was delayed.
  */
 function delayHours(
   column: ActivityColumn,

@@ -1,4 +1,7 @@
-/** Warns if a service's downtime depends largely on a rebalancer or an assumed recovery. */
+/**
+ * Warns if a service's downtime depends largely on a rebalancer, or on a manual recovery that the model
+ * assumes by default.
+ */
 import { hasObjective } from "../../model/services.ts";
 import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import { sum } from "../../statistics/sum.ts";
@@ -65,8 +68,8 @@ function servicesByRank({ model: { services } }: AttributedRun): number[] {
 }
 
 /**
- * Returns whether `seconds` of downtime, summed over all replications, reach the smallest downtime per year
- * that outputs show.
+ * Returns whether `seconds`, the downtime summed over all replications, amounts to at least `DOWNTIME_FLOOR`
+ * per year, the smallest value that outputs show.
  */
 function isAboveFloor({ model, replications }: AttributedRun, seconds: number): boolean {
   return (YEAR * seconds) / (replications * (model.horizon - model.warmUp)) >= DOWNTIME_FLOOR;

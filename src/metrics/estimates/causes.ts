@@ -1,4 +1,4 @@
-/** Builds the frequency, duration and downtime of each service's outages by root cause. */
+/** Estimates the frequency, duration and downtime of each service's outages by root cause. */
 import { scaleInterval } from "../../statistics/interval.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { normalizeRow } from "../../tables/row.ts";
@@ -13,7 +13,9 @@ import { estimateRatePerYear, type IntervalOptions, shareOfTime } from "../defin
 /** A row of causes.arrow. */
 export type ServiceCause = RowOf<typeof CAUSES>;
 
-/** Returns the root causes of the service with the index `service`, the one with most downtime first. */
+/**
+ * Returns one row per root cause of the service with the index `service`, sorted by downtime, highest first.
+ */
 export function causesOf(
   model: Pick<ModelSummary, "name" | "services" | "causes" | "horizon" | "warmUp">,
   service: number,

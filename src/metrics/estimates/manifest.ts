@@ -104,9 +104,15 @@ export const RUN = z.object({
   failures: z.literal("forced").optional(),
   /** Why the run fell back from importance sampling to plain Monte Carlo. */
   plain_because: z.string().optional(),
-  /** Present if the model was too large to be probed for the lasting effects of rare failures. */
+  /**
+   * Present if the model was too large to check whether rare failures cause harm after their branches end
+   * (lasting effects).
+   */
   unprobed: z.literal(true).optional(),
-  /** Present if the run has no root causes, plausible ranges or tables of outages. */
+  /**
+   * Present if the run computed only metrics, and so stored no root causes, plausible ranges or tables of
+   * outages.
+   */
   metrics_only: z.literal(true).optional(),
   interrupted: z.boolean(),
   objectives: z.array(
@@ -147,7 +153,10 @@ export const RUN = z.object({
   unknowns: z.array(z.object({ name: z.string(), range: z.string(), middle: z.string() })).optional(),
   /** The messages of the warnings about single points of failure. */
   shared_fates: z.array(z.string()).default([]),
-  /** The services that have a role or depend on other services, if any service has a role or makes calls. */
+  /**
+   * The role and the required and optional dependencies of each service that has any. Absent unless some
+   * service has a role or makes calls.
+   */
   dependencies: z
     .array(
       z.object({

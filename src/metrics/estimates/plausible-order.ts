@@ -15,14 +15,14 @@ import {
 import { grouped } from "../../text/format/grouped.ts";
 
 /**
- * Downtimes that depend on the same assumed values in both designs count as equal if they differ by at most
- * this many standard errors.
+ * When two designs have downtime that depends on the same assumed values, the two amounts count as equal if
+ * they differ by at most this many standard errors.
  */
 const NOISE = 2;
 
 /**
- * Returns whether the plausible range of a difference excludes 0, given the `chance` that the difference
- * keeps its sign.
+ * Returns whether a ranking of two designs holds at the level `confidence`, meaning that the plausible range
+ * of their difference excludes 0. `chance` is the probability that the ranking is right.
  */
 export function isOrderRobust(chance: number, confidence: number): boolean {
   return chance >= (1 + confidence) / 2;
@@ -50,13 +50,16 @@ export class PlausibleOrder {
     this.#errorsOf = errorsOf;
   }
 
-  /** Returns the probability that `better` has less downtime than `worse`, or NaN if nothing is assumed. */
+  /**
+   * Returns the probability that `better` has less downtime than `worse`, or NaN if neither design's downtime
+   * depends on an assumed value.
+   */
   chance(better: DowntimeResponse, worse: DowntimeResponse): number {
     const both = [better, worse];
     if (both.every(({ terms }) => terms.every(({ factors }) => factors.length === 0))) return Number.NaN;
     const groups = both.map((response) => this.#byAssumptions(response));
-    // Leave out causes that the designs share, because the sampling error of a large one would hide the
-    // difference between the designs.
+    // Leave out the downtime that is about equal in both designs, because the sampling error of a large
+    // shared cause would hide the difference between them.
     const distinct = groups.map((own, i) =>
       [...own].flatMap(([key, terms]) => (isSame(terms, groups[1 - i].get(key)) ? [] : terms)),
     );

@@ -35,7 +35,10 @@ export interface Estimates {
   readonly sets: readonly SetResult[];
   /** The root causes of downtime, sorted by cost and then by downtime, highest first. */
   readonly risks: readonly Risk[];
-  /** The root causes of each service. Runs of formats before 13 have none. */
+  /**
+   * The root causes of each service's downtime. Empty for results that were saved in a format version before
+   * 13.
+   */
   readonly causes: readonly ServiceCause[];
   /** Platform activity, such as restarts and migrations per year. */
   readonly platform: Partial<ValuesOf<typeof PLATFORM_METRICS>>;
@@ -66,7 +69,10 @@ export interface ServiceEstimates {
   readonly each: FamilyValuesOf<typeof SERVICE_FAMILIES>;
 }
 
-/** Returns whether a service has simulated data loss, an RTO or an RPO. */
+/**
+ * Returns whether a service has an estimate of data loss, or a recovery time or recovery point objective (RTO
+ * or RPO).
+ */
 export function hasRecoveryFigures({ metrics, thresholds }: ServiceEstimates): boolean {
   return metrics.chance_of_data_loss !== undefined || thresholds.some(({ recovery }) => recovery);
 }

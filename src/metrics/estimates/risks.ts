@@ -78,7 +78,8 @@ function riskOf(cause: number, accumulator: RunAccumulator, confidence: number):
 
 /**
  * Returns the impact of `cause` on each service: the downtime per replication in seconds, and the price of a
- * second of that service's downtime. The most affected service, by cost and then by downtime, comes first.
+ * second of that service's downtime. The list is sorted by cost, then by `rankOf`, then by downtime, highest
+ * first.
  */
 function impactsOf(cause: number, { model, attributed: byService }: RunAccumulator) {
   const prices = new Map(model.cost?.downtime.map(({ service, perSecond }) => [service, perSecond]));

@@ -1,6 +1,6 @@
 /**
- * Warns about failures that a run without importance sampling has not sampled, if they have widened an
- * interval.
+ * Warns about unseen failures: outages that the model can have, but that a run without importance sampling
+ * did not sample. A warning is issued only if they have widened a confidence interval.
  */
 import { causeDisplayName } from "../../text/format/cause-name.ts";
 import { grouped } from "../../text/format/grouped.ts";

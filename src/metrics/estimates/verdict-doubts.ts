@@ -4,7 +4,10 @@ import { YEAR } from "../../text/units.ts";
 import { overallVerdict, type Threshold } from "../definitions/service/thresholds.ts";
 import type { ServiceEstimates } from "./result.ts";
 
-/** Returns whether the target of an SLO on mean downtime lies within the plausible range. */
+/**
+ * Returns whether the target of an SLO on mean downtime lies within the plausible range of the service's
+ * availability. That range covers assumed values, differences between sites and the confidence interval.
+ */
 export function isSloWithinPlausibleRange(
   { metrics }: ServiceEstimates,
   { measure, limit, reached, budget }: Threshold,

@@ -9,8 +9,8 @@ import type { Threshold } from "../definitions/service/thresholds.ts";
 import type { ServiceEstimates } from "./result.ts";
 
 /**
- * A safety factor on the number of replications that a confidence bound needs to confirm an SLO. It allows
- * for rounding, and for the bound tightening more slowly at first.
+ * A safety factor on the estimated number of replications needed to confirm an SLO. It allows for rounding,
+ * and for the confidence bound tightening more slowly in the first replications.
  */
 const BOUND_MARGIN = 1.15;
 

@@ -45,8 +45,9 @@ type SampleFinding = WarningFinding<
 >;
 
 /**
- * Returns warnings about services whose estimates depend on few outages or on undersampled lasting effects.
- * Services with the same finding share one warning.
+ * Returns warnings about services whose estimates depend on few outages, or on too few samples of a lasting
+ * effect (harm that a rare failure does after its branch has ended). Services with the same finding share one
+ * warning.
  */
 export function smallSampleWarnings({
   model,
@@ -77,7 +78,10 @@ export function smallSampleWarnings({
   return [...lastingEffectWarnings(services.flatMap(undersampledEffects)), ...thin];
 }
 
-/** Returns one warning for each kind of undersampled `effects`. */
+/**
+ * Groups the undersampled `effects` by kind, and returns one warning per kind with the number of replications
+ * needed to sample them.
+ */
 export function lastingEffectWarnings(effects: readonly LastingEffect[]): Warning[] {
   return grouped(effects, ({ measure, unforced }) =>
     unforced === undefined ? measure : measure === "overlaps",
@@ -137,7 +141,10 @@ function forcedFailureFinding(
   };
 }
 
-/** The share of a service's downtime that rests on each assumed value, by the path of its setting. */
+/**
+ * The share of a service's downtime that depends on each assumed value. Each `name` is the path of the
+ * value's setting.
+ */
 export interface AssumedShares {
   readonly hasSlo: boolean;
   readonly shares: readonly { readonly name: string; readonly share: number }[];
@@ -149,9 +156,8 @@ export function assumedSharesOf({ thresholds, each }: ServiceResult): AssumedSha
 }
 
 /**
- * Returns a warning for each built-in failure rate that accounts for a large share of a service's downtime,
- * and for more than any other built-in rate. Only services with an SLO are checked, unless no service has
- * one.
+ * Returns a warning for the built-in failure rate that accounts for the most downtime of each service, if its
+ * share is at least `DEFAULT_SHARE_MIN`. Only services with an SLO are checked, unless no service has one.
  */
 export function defaultRateWarnings(
   defaults: readonly DefaultRate[],

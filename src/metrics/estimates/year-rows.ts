@@ -35,7 +35,8 @@ function quantilePoints(years: PeriodEstimators): YearPoint[] {
   const withoutOutage = years.upTo(0)?.estimate ?? 0;
   const points = QUANTILES.flatMap((quantile) => {
     const mark = MARKS.get(quantile) ?? null;
-    // One row stands for all years without an outage.
+    // Skip unmarked quantiles that fall among the years without an outage, because the "no outage" row covers
+    // them.
     const downtime_s = mark === null && quantile <= withoutOutage ? undefined : years.quantileAt(quantile);
     return downtime_s === undefined ? [] : { quantile, downtime_s, mark };
   });

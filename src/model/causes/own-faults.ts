@@ -6,7 +6,8 @@ import { SourceNumbers } from "../source-numbers.ts";
 const NEVER = fixed(Number.POSITIVE_INFINITY);
 
 /**
- * Returns the services that another service, a cluster, a pod, a failover or a team's alerting depends on.
+ * Returns the indices of the services that something else depends on: another service, a cluster, a pod, a
+ * failover or a team's alerting.
  */
 export function neededServices({ services, data = [], clusters, groups, crews }: Model): Set<number> {
   const parts = [

@@ -1,13 +1,16 @@
-/** Identifies the root causes whose downtime is planned, or at least occurs at times that are fixed. */
+/** Identifies the root causes of planned downtime, and of scripted or replayed failures. */
 import type { Model } from "../model.ts";
 import { builtInCauseIndex } from "../parts.ts";
 
-/** The built-in root causes of the intended downtime of planned changes and scripted maintenance. */
+/**
+ * The built-in root causes to which the intended downtime of planned changes and scripted maintenance is
+ * attributed.
+ */
 export const PLANNED_CAUSES = ["maintenance", "rollout"] as const;
 
 /**
- * Returns the causes of planned downtime, as indices into `causeNames`. A scripted drain is planned, unless
- * another scripted event on the same nodes shares its cause.
+ * Returns the causes of planned downtime, as indices into `causeNames`. A scripted drain counts as planned,
+ * unless it shares its cause with a scripted event that is neither a drain nor maintenance.
  */
 export function plannedCauses(model: Model): number[] {
   const isFailure = (cause: number): boolean =>

@@ -105,8 +105,8 @@ function faultsByPart(model: Model, parts: Parts): Map<number, SoftwareFault[]> 
 }
 
 /**
- * Returns the numbers of `root` and of all components that it depends on. Each maps to whether `root` is down
- * whenever that component is.
+ * Returns a map whose keys are the component numbers of `root` and everything that it depends on. A value is
+ * true if the loss of that component alone takes `root` down.
  */
 export function dependenciesOf(model: Model, parts: Parts, root: Part): Map<number, boolean> {
   const found = new Map<number, boolean>();

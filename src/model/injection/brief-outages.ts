@@ -1,7 +1,7 @@
 /**
- * The thresholds, in seconds, below which an analysis disregards an outage as a leader election or a pause of
- * a live migration or of storage. All thresholds are assumptions. The yearly downtime estimate does not use
- * them, and counts every second.
+ * The thresholds, in seconds, below which an analysis ignores a brief outage, such as a leader election, a
+ * migration switchover or a storage pause. All thresholds are assumptions. The yearly downtime estimate does
+ * not use them, and counts every second.
  */
 
 /**

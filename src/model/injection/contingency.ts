@@ -91,8 +91,9 @@ export function contingencyModel(
 }
 
 /**
- * Returns a copy of `model` without random failures, starts that fail by chance, planned changes, a script or
- * logged outages. A failover that fails by chance always succeeds, or always fails if `failoversFail` is set.
+ * Returns a copy of `model` without random failures, random start failures, planned changes, scripted events
+ * or traces. A failover that could fail at random instead always succeeds, or always fails if `failoversFail`
+ * is set.
  */
 export function withoutOtherFailures(model: Model, failoversFail = false): Model {
   const rounded = failoversFail ? Math.ceil : Math.floor;
@@ -123,7 +124,10 @@ function isRandom(failure: { readonly chance: number } | undefined): boolean {
   return failure !== undefined && failure.chance < 1;
 }
 
-/** The highest probabilities that a start fails. A contingency analysis does not simulate such failures. */
+/**
+ * The highest probabilities in a model that a restart or a cold start fails. A contingency analysis does not
+ * simulate such failures.
+ */
 export interface FailedStartChances {
   readonly restart: number;
   /** The highest probability that any component fails to start after it has lost power or storage. */

@@ -47,7 +47,8 @@ export function disastersOf(model: Model): Disaster[] {
   });
   const each = (kind: DisasterKind, list: readonly number[]) =>
     list.map((index) => loss(kind, [asPart(index)]));
-  // If there are fewer than two sites, zones are treated as sites if there are several, and otherwise rooms.
+  // With fewer than two sites, the zones also count as sites. If there are fewer than two zones as well, the
+  // rooms do, provided that there are several.
   const places = ["site", "zone", "room"].map((level) => ofLevel(level).filter((place) => !isWitness(place)));
   const sites = new Set([...places[0], ...(places.find(({ length }) => length > 1) ?? [])]);
   return [
@@ -63,7 +64,10 @@ export function disastersOf(model: Model): Disaster[] {
   ];
 }
 
-/** Returns the sets of `links` that join the same two sites. Only the loss of a whole set partitions them. */
+/**
+ * Groups `links` by the two sites that they join, and returns the groups with several links. Two sites are
+ * partitioned only if their whole group fails.
+ */
 function parallelLinks({ domains }: Model, links: readonly number[]): number[][] {
   const endsOf = (link: number): string => String(domains[link].between);
   return [...new Set(links.map(endsOf))]
@@ -92,7 +96,10 @@ function witnessesOf(model: Model): Part[] {
   return [...new Map(voters.map((part) => [`${part.kind} ${part.index}`, part])).values()];
 }
 
-/** Returns the loss of the host of each primary, which is the most frequent reason for a failover. */
+/**
+ * Returns one disaster for each service's primary: the loss of its host. This is the most frequent reason for
+ * a failover.
+ */
 function hostLosses({ data = [], services, hosts, instances, groups, clusters }: Model): Disaster[] {
   const losses = services.flatMap(({ hasData, terms, oneOf }, service): Disaster[] => {
     // The first of a set of identical services represents the others.

@@ -29,10 +29,9 @@ export class InjectionBuilder {
   }
 
   /**
-   * Adds a failure of `part` that lasts until it is ended on demand, and returns its index in `processes`.
-   *
-   * The name of a process seeds its random stream, so changing a name in `settings` changes results. A name
-   * must contain "|", which keeps it distinct from those of a scenario.
+   * Adds a failure process for `part` and returns its index in `processes`. The failure lasts until the
+   * caller ends it. The process's name seeds its random stream, so changing it in `settings` changes results.
+   * The name must contain "|", so that it cannot clash with a name from the scenario.
    */
   addProcess({ kind: owner, index: subject }: InjectedPart, settings: Partial<FailureProcess> = {}): number {
     const process: FailureProcess = {

@@ -8,7 +8,10 @@ export interface MigrationPolicy {
    * of the old one's host or zone.
    */
   readonly countsOldPod?: boolean;
-  /** Whether a VM cannot migrate again while the pod of a failed migration is on a lost target. */
+  /**
+   * Whether a VM whose migration target was lost must wait until its pod on that target is gone before it can
+   * migrate again.
+   */
   readonly awaitsTargetPod?: boolean;
   /**
    * The seconds for which a migration that finds no target host still occupies one of the concurrent
@@ -35,15 +38,18 @@ export interface MigrationPolicy {
   /** The number of steps in which the downtime limit rises to `downtimeTarget`. The default is 0. */
   readonly downtimeSteps?: number;
   /**
-   * The time between the steps of `downtimeSteps`, in seconds per byte of memory and copied disk, counted as
-   * for `timeoutPerByte`.
+   * The time between increases of the downtime limit (see `downtimeSteps`), in seconds per byte of guest
+   * size. The size includes memory and copied disks, as for `timeoutPerByte`.
    */
   readonly downtimeStepPerByte?: number;
   /** Whether the hypervisor can switch over in the middle of a pre-copy round, as QEMU does. */
   readonly checksWithinRounds?: boolean;
   /** The pause for the switch to post-copy, in seconds, if that is shorter than `downtimeTarget`. */
   readonly postCopyPause?: number;
-  /** The longest loss of a host's network that only delays a migration, in seconds. The default is 0. */
+  /**
+   * The longest network outage of a host that a migration survives, in seconds. A longer outage aborts the
+   * migration. The default is 0.
+   */
   readonly stallLimit?: number;
   /**
    * The switchover pause, in seconds, beyond which the migration is aborted and the guest continues on the

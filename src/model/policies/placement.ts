@@ -24,8 +24,8 @@ export interface PlacementPolicy {
    */
   readonly affinity: "moves-together" | "ignored-on-restart" | "one-at-a-time" | "fixed-host";
   /**
-   * The seconds from the scheduler's choice of a host until that host checks required anti-affinity. Infinity
-   * means that no such check is needed, because the scheduler counts the moves in progress.
+   * The time between the scheduler choosing a host and that host rechecking hard anti-affinity, in seconds.
+   * Infinity means that there is no recheck, because the scheduler already counts the moves in progress.
    */
   readonly lateCheckAfter?: number;
   /** Whether an instance that finds no room shuts down instances of a lower priority. */

@@ -15,8 +15,9 @@ export interface RebalancingPolicy {
    */
   readonly threshold: number;
   /**
-   * The imbalance above which a strategy acts. It is the standard deviation of host loads for "deviation",
-   * that divided by the mean for "relative-deviation", and one host's excess over the mean for "above-mean".
+   * The imbalance above which the rebalancer acts. Imbalance is the standard deviation of host loads for
+   * "deviation", their coefficient of variation for "relative-deviation", and one host's excess over the mean
+   * for "above-mean".
    */
   readonly deviation: number;
   /** The share by which a move of the "relative-deviation" strategy must lower the imbalance. */
@@ -29,7 +30,10 @@ export interface RebalancingPolicy {
    * The number of instances at which the "low-utilization" strategy counts a host as full, or 0 for no limit.
    */
   readonly podsPerHost: number;
-  /** The time for which operators let the descheduler evict the same instances repeatedly, in seconds. */
+  /**
+   * The total time for which responders tolerate the descheduler evicting the same instances repeatedly, in
+   * seconds. After that, they exempt those instances from eviction.
+   */
   readonly loopLimit: number;
   /** Whether the rebalancer also moves instances that violate placement rules. */
   readonly repairsRules: boolean;

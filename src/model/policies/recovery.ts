@@ -139,9 +139,15 @@ export interface RecoveryPolicy {
    * * n units plus up to half of that, but at most `retryEvery`.
    */
   readonly backOff?: number;
-  /** The further time until the pods of a lost node are gone, if its Node is deleted rather than tainted. */
+  /**
+   * The extra time, in seconds, until the pods of a lost node are removed. It applies if remediation deletes
+   * the Node object instead of tainting it.
+   */
   readonly podRemoval?: Distribution;
-  /** The seconds for which a ReadWriteOnce volume then stays attached to the lost node. */
+  /**
+   * The time for which a ReadWriteOnce volume stays attached to a lost node after `podRemoval` has elapsed,
+   * in seconds.
+   */
   readonly forcedDetach?: number;
   /**
    * The operator's response time, in seconds: from the event that requires an operator, such as the last
@@ -183,7 +189,8 @@ export interface RecoveryPolicy {
   /** Whether the stopped VMs of a dead host are moved too, before its running ones. */
   readonly evacuatesStopped?: boolean;
   /**
-   * Whether dedicated failover hosts, if there are any, are the only targets, and each serves one failure.
+   * Whether restarts go only to dedicated failover hosts, if the cluster has any. Each failover host takes
+   * the instances of one failed host.
    */
   readonly usesReservedHosts?: boolean;
   /**
@@ -211,7 +218,10 @@ export interface RecoveryPolicy {
   readonly storageLossAfter: Distribution;
   /** Whether instances that were restarted elsewhere migrate back when their host returns. */
   readonly returnsHome: boolean;
-  /** Whether the instances with HA that a drain has migrated move back when the maintenance ends. */
+  /**
+   * Whether instances that a drain migrated away move back when their host's maintenance ends. This does not
+   * apply to groups with their own `recovery` settings.
+   */
   readonly returnsAfterMaintenance?: boolean;
 }
 

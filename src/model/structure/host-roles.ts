@@ -3,8 +3,8 @@ import type { Cluster } from "../clusters.ts";
 import type { Model } from "../model.ts";
 
 /**
- * Returns the hosts that the mandatory VM-host rules allow for at least one of the cluster's instances.
- * Without such rules or instances, it returns all hosts.
+ * Returns the hosts that a hard host affinity rule of the cluster's instances allows. Returns all hosts if
+ * any instance has no such rule, or if the cluster has no instances.
  */
 export function hostsForInstances({ rules }: Model, { hosts, instances }: Cluster): readonly number[] {
   const clusterInstances = new Set(instances);

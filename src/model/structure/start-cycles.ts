@@ -4,7 +4,10 @@ import type { StartNeed } from "../kubernetes.ts";
 import type { Model } from "../model.ts";
 import type { Part } from "../services.ts";
 
-/** Returns the circular start dependencies: those that in turn depend on the workload that needs them. */
+/**
+ * Returns the circular start dependencies. A dependency is circular if it in turn needs, directly or
+ * indirectly, the workload that is waiting for it.
+ */
 export function circularStartNeeds({ groups, services, quorums, instances }: Model): Set<StartNeed> {
   const ofGroups = groups.map(({ workload }) => workload?.startNeeds ?? []);
   if (ofGroups.every(({ length }) => length === 0)) return new Set();

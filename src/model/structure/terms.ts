@@ -34,7 +34,10 @@ export function transitiveDependencies(model: Structure, root: Part): Part[] {
   return [...found.values()];
 }
 
-/** Returns a test of whether a component is up, given `isLeafUp` for hosts, instances and domains. */
+/**
+ * Returns a function that tests whether a component is up. It evaluates services and quorums by their k-of-n
+ * requirements, and calls `isLeafUp` for hosts, instances and domains.
+ */
 export function availabilityTest(
   model: Structure,
   isLeafUp: (part: Part) => boolean,
@@ -51,7 +54,10 @@ export function availabilityTest(
   return isUp;
 }
 
-/** Returns the requirements of a host or domain whose loss stops running instances. */
+/**
+ * Returns, as k-of-n terms, the requirements of a host or domain that must be met for running instances to
+ * keep serving.
+ */
 export function requirementsOfRunningInstances(requirements: readonly Requirement[]): Term[] {
   return requirements
     .filter(({ effect }) => !["isolate", "slow", "unmanage", "stop-handler"].includes(effect))
@@ -59,8 +65,8 @@ export function requirementsOfRunningInstances(requirements: readonly Requiremen
 }
 
 /**
- * Returns the single points of failure of `terms`: the points whose loss alone breaks a term. `pointsOf`
- * returns the distinct points whose loss takes down one member of a term.
+ * Returns the single points of failure of `terms`: the components whose loss alone leaves a k-of-n
+ * requirement unmet. `pointsOf` returns the distinct single points of failure of one member of a requirement.
  */
 export function singlePointsOfTerms(
   terms: readonly Term[],

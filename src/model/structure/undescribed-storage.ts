@@ -5,8 +5,9 @@ import type { Model } from "../model.ts";
 import { hostsForInstances } from "./host-roles.ts";
 
 /**
- * Returns the hosts of `cluster` on which instances use shared storage that depends on no array. The shared
- * storage of a nested cluster is that of the cluster below, so only physical hosts count.
+ * Returns the hosts of `cluster` whose instances use shared storage without any array that the scenario
+ * describes. Only physical hosts count, because a nested cluster uses the shared storage of the cluster that
+ * it runs in.
  */
 export function hostsOnUndescribedStorage(model: Model, cluster: Cluster): number[] {
   const { domains, hosts, groups, instances } = model;

@@ -13,7 +13,7 @@ export interface Assumptions {
   readonly dependences: readonly Dependence[];
   readonly failures: readonly FailureScalings[];
   readonly cascades: readonly CascadeScalings[];
-  /** The number of the first instance among all components. */
+  /** The component number (see `Parts`) of the first instance. */
   readonly firstInstance: number;
   /**
    * For each instance, the index of the entry in `recoveries` that says which assumed values determine its
@@ -21,7 +21,7 @@ export interface Assumptions {
    */
   readonly recoveryOf: Int32Array;
   readonly recoveries: readonly RecoveryScalings[];
-  /** The number of the first quorum among all components. */
+  /** The component number (see `Parts`) of the first quorum. */
   readonly firstQuorum: number;
   /** For each quorum, how its restore time depends on the assumed values. */
   readonly restores: readonly Scaling[];
@@ -30,7 +30,10 @@ export interface Assumptions {
 
 /** A manual recovery that a model assumes by default, and that one scenario key turns off. */
 export interface AssumedRecovery {
-  /** Responders restore a quorum that has lost its majority, or restart the instances of a failed host. */
+  /**
+   * What responders do: "restore" rebuilds a quorum that has lost its majority, and "restart" starts the
+   * instances of a failed host.
+   */
   readonly kind: "restore" | "restart";
   /** The name of the quorum or the cluster. */
   readonly subject: string;
@@ -38,11 +41,11 @@ export interface AssumedRecovery {
   readonly parts: readonly number[];
   /** The shortest and longest wait before a restore, in seconds. */
   readonly wait?: readonly [number, number];
-  /** The setting that turns it off, such as `services.api.rebuild: never`. */
+  /** The scenario setting that turns this recovery off, such as `services.api.rebuild: never`. */
   readonly turnedOffBy: string;
 }
 
-/** How the time that a service with data waits for responders scales with assumptions. */
+/** For a service with data, how its wait for responders depends on the assumed values. */
 export interface DataScalings {
   /** The component number of the service. */
   readonly part: number;
@@ -66,9 +69,7 @@ export interface FailureScalings {
    */
   readonly parts?: readonly number[];
   readonly frequency: Scaling;
-  /**
-   * How the chance that the failed component's generator or battery also fails depends on the assumed values.
-   */
+  /** How the assumed values scale the chance that the failed component's standby generator also fails. */
   readonly standby: Scaling;
   /** How the total time for which the component stays failed depends on the assumed values. */
   readonly duration: Scaling;
@@ -86,11 +87,14 @@ export interface FailureScalings {
   readonly repair: Scaling;
 }
 
-/** A failure mode that another failure triggers, and that is therefore part of that failure's incident. */
+/**
+ * The scalings of a cascading failure mode, which another failure triggers. Its outages are part of the
+ * triggering failure's incident.
+ */
 export interface CascadeScalings {
   /** The component that has the failure mode. */
   readonly part: number;
-  /** The components that `part` needs directly, whose loss takes it down without any cascade. */
+  /** The components that `part` depends on directly. Losing them takes `part` down even without a cascade. */
   readonly needs: readonly number[];
   readonly failure: FailureScalings;
 }
@@ -99,9 +103,12 @@ export interface CascadeScalings {
 export interface RecoveryScalings {
   /** Who restarts an instance on another host. */
   readonly by: "automatic" | "operator" | "nobody";
-  /** The time until a responder starts work. */
+  /** How the time until a responder starts work scales with assumptions. */
   readonly response: Scaling;
-  /** The chance that a start gets stuck, and the time to fix it. Undefined if starts cannot get stuck. */
+  /**
+   * How the chance of a stuck start and the time to fix it scale with assumptions. Undefined if starts cannot
+   * get stuck.
+   */
   readonly stuck?: { readonly frequency: Scaling; readonly duration: Scaling };
   /** True if the loss of a failure domain can prevent fencing, so that responders must restart instances. */
   readonly fencingNeedsPower: boolean;

@@ -18,13 +18,13 @@ import { durationTicks, formatTime } from "./ticks.ts";
 export interface CostPoint {
   /** The short text beside the point, such as its number in the plan. */
   readonly mark: string;
-  /** The text of its tooltip. */
+  /** The text of the point's tooltip. */
   readonly label: string;
   readonly cost: number;
   /** The downtime per year, in seconds. */
   readonly downtime: number;
   readonly range?: readonly [lower: number, upper: number];
-  /** Whether the line passes through the point. */
+  /** Whether the point is a step of the plan, so that the plan's line passes through it. */
   readonly isOnPath: boolean;
 }
 
@@ -89,7 +89,7 @@ function drawOn(
     ],
     [left + PLOT.inset / 2, canvas.width - (hasNames ? 3.6 : canvas.isNarrow ? 1.5 : 3) * PLOT.inset],
   );
-  // A narrow canvas has room for the label of every second category.
+  // If the canvas has no room to label every category, label every second one.
   const ticks: XAxis["ticks"] = (scale, count) =>
     categories === undefined
       ? scale.ticks(count)

@@ -121,7 +121,10 @@ function drawCurve(points: readonly StepPoint[], index: number, x: AxisScale, y:
   ];
 }
 
-/** Returns the last point in each pixel column, after prepending a point at 100% on the left edge. */
+/**
+ * Thins `points` for drawing, by keeping only the last point in each pixel column. A point at 100 % on the
+ * left edge is prepended first.
+ */
 function visible(points: readonly StepPoint[], scale: AxisScale): StepPoint[] {
   const drawn: StepPoint[] = [{ x: scale.domain()[0], share: 1, lower: 1, upper: 1 }];
   for (const point of points) {

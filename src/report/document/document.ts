@@ -27,7 +27,7 @@ export interface Section {
   readonly label?: string;
   /** A line after the title. If the section is collapsible, the line is a preview that only HTML shows. */
   readonly summary?: string;
-  /** Collapses the section in HTML. With `screen` it is expanded in print; with `always` it is not. */
+  /** Collapses the section in HTML: `screen` collapses it only on screen, and `always` also in print. */
   readonly fold?: "screen" | "always";
 }
 
@@ -71,7 +71,7 @@ export interface ColumnHead {
   readonly isOptional?: boolean;
   /** Set if the terminal may replace this column with row group headings to keep the cells from wrapping. */
   readonly mayGroup?: boolean;
-  /** If the terminal must split the table, the second part starts here. */
+  /** Set if this column starts a new table when the terminal has to split a table that is too wide. */
   readonly startsPart?: boolean;
 }
 
@@ -177,7 +177,8 @@ export function numeric(title: string, span?: string): ColumnHead {
 }
 
 /**
- * Creates a table with a row per item, dropping empty columns. Returns undefined if fewer than two remain.
+ * Creates a table with a row per item, dropping empty columns. Returns undefined if fewer than two columns
+ * remain.
  */
 export function table<Item>(
   caption: string,

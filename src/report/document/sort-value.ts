@@ -4,7 +4,7 @@ import { parseUnit, YEAR } from "../../text/units.ts";
 const AMOUNT = /^([+−-]?)(\d[\d,]*(?:\.\d+)?(?:e[+-]?\d+)?) ?([A-Za-z%/]*)$/;
 
 /**
- * The multipliers of the units that reports print, but that the scenario parser either rejects or interprets
+ * The multiplier of each unit that reports print but that the scenario parser rejects or interprets
  * differently.
  */
 const FACTORS: ReadonlyMap<string, number> = new Map([

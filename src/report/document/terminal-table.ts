@@ -49,8 +49,8 @@ export function tableLines(table: TableBlock, style: Appearance): string[] {
 }
 
 /**
- * Turns the widest column with `mayGroup` into row group headings. Returns undefined if the table already has
- * group headings, or if no such column has enough rows per value.
+ * Groups the rows by the widest column that has `mayGroup` set, so that its values become group headings.
+ * Returns undefined if the table already has group headings, or if no such column has enough rows per value.
  */
 function groupedByColumn(table: TableBlock): TableBlock | undefined {
   const { columns, groups } = table;

@@ -45,11 +45,16 @@ interface PhrasedEvent {
 /** A group of events that will become one line, and to which later events may still be added. */
 interface LineDraft {
   readonly phrased: PhrasedEvent[];
-  /** The number of instances that were down at the first event of this line of the narrative. */
+  /**
+   * The number of instances that were down when the line's first event occurred. It is the total in a phrase
+   * such as "3 of 5 instances".
+   */
   readonly lost: number;
 }
 
-/** The default for the longest gap between two events that share a line, in seconds. */
+/**
+ * The longest gap between two events that share a line, in seconds, unless their phrase sets its own `gap`.
+ */
 const GAP_MAX = 300;
 
 /** The maximum number of component names on one line. */

@@ -63,7 +63,8 @@ export interface DesignService {
   /** The mean data loss, in seconds. Undefined if there was none. */
   readonly meanLoss?: Estimate;
   /**
-   * The root cause with the most downtime. Undefined without downtime, or if the release stored no causes.
+   * The root cause with the most downtime. Undefined if there was no downtime, or if the sweep comes from a
+   * quorate release that stored no causes.
    */
   readonly mainCause?: string;
   /** The SLO for mean availability, if the service has one. */
@@ -76,7 +77,7 @@ export interface DesignService {
 
 export interface DesignSlo extends Pick<Slo, "words" | "measure" | "limit"> {
   readonly kind: StoredSloKind;
-  /** The estimate of the share that `limit` applies to. */
+  /** The estimated value of the SLO's `measure`, as a share that can be compared with `limit`. */
   readonly value: Estimate | undefined;
   readonly windowBreach: Estimate | undefined;
   readonly yearBreach: Estimate | undefined;
@@ -100,8 +101,8 @@ const OPTIONAL_COLUMN =
   /^(slo_\d+|degraded_per_year_s|outage_duration_p95_s|chance_of_data_loss|data_loss_mean_s)(_[a-z_]+)?$/;
 
 /**
- * The columns of the sweep table that the views need, apart from the sweep parameters. Every release wrote
- * these.
+ * The types of the sweep table's required columns, apart from the sweep parameters. Every quorate release
+ * writes these columns.
  */
 const COLUMN_TYPES: Readonly<Record<string, ColumnType>> = {
   point: "uint32",

@@ -1,6 +1,9 @@
 import type { StepPoint } from "../charts/index.ts";
 
-/** The number of equal steps into which `thinned` divides each axis. The x axis is logarithmic. */
+/**
+ * The number of equal steps into which `downsampleSurvivalCurve` divides each axis. The x axis is
+ * logarithmic.
+ */
 const STEPS = 140;
 
 /**

@@ -77,8 +77,8 @@ function neededBy(
       const key = `${domain} ${isRedundant}`;
       if (seen.has(key)) continue;
       seen.add(key);
-      // Also collect what this domain depends on, unless it is storage (`isBelow`) or a redundant dependency
-      // that is drawn as a box. In those cases the hosts inside that box collect its dependencies.
+      // Also collect what this domain depends on. Skip a domain that is drawn as a box and is either storage
+      // (`isBelow`) or redundant, because the hosts inside that box collect its dependencies.
       if (!boxes.has(domain) || !(isBelow || isRedundant))
         for (const further of domains[domain].requirements) visit(further, needed);
     }

@@ -12,14 +12,11 @@ export interface Bar {
   /** Whether the hosts survive the loss of any single one of `domains`. */
   readonly isRedundant: boolean;
   /**
-   * Whether this dependency is drawn below the hosts, which is the case for storage and for the dependencies
-   * of storage.
+   * Whether the bar is drawn below the hosts. This applies to storage and its dependencies, links between
+   * sites, and domains that no host needs.
    */
   readonly isBelow: boolean;
-  /**
-   * The hosts that depend on any of `domains`, which the diagram draws as a bar inside a box. Only hosts in
-   * that box are listed, so the list can be empty.
-   */
+  /** The hosts in the bar's box that depend on any of `domains`. The list can be empty. */
   readonly hosts: readonly number[];
 }
 

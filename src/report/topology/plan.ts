@@ -32,7 +32,10 @@ export interface SitePlan {
   readonly roles: ReadonlyMap<number, HighlightedRole>;
   /** The abbreviated name of each instance that is labeled in the picture, by component number. */
   readonly labels: ReadonlyMap<number, string>;
-  /** The label of each witness, monitor, mirrored array and preferred site. */
+  /**
+   * The label, such as "witness of prod/vsan", of each component that has a role in stretched storage: a
+   * witness, monitor, mirrored array or preferred site.
+   */
   readonly storageRoles: ReadonlyMap<number, string>;
   /** For each instance, the index of the nested host that runs in it, or -1. */
   readonly hostIn: Int32Array;

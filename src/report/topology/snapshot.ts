@@ -12,13 +12,16 @@ export interface SiteSnapshot {
   readonly plan: SitePlan;
   readonly moment: Moment;
   readonly blastRadii: BlastRadii;
-  /** The number of the replication that is shown, if the initial placement differs between replications. */
+  /**
+   * The number of the replication that is shown. It is set only if the initial placement differs between
+   * replications.
+   */
   readonly drawnFor?: number;
 }
 
 /**
- * The maximum number of components whose blast radius is computed in a very large topology. Each one needs a
- * simulated failure.
+ * The maximum number of components whose blast radius is computed in a very large topology. The limit exists
+ * because each blast radius needs its own simulation.
  */
 const TRIED_MAX = 24;
 

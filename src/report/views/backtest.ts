@@ -138,7 +138,10 @@ function mtbfAdvice(subject: TestedSubject): string {
   return `The log suggests ${value ?? `an MTBF above ${durationText(subject.mtbf.lower, 2)}`} for all causes combined.`;
 }
 
-/** The MTBF in scenario syntax, or undefined if the log gives no plausible upper bound. */
+/**
+ * Formats the MTBF range estimated from the outage log in scenario syntax, as `{unknown: lower..upper}`.
+ * Returns undefined if the log gives no plausible bounds.
+ */
 export function mtbfRange({ mtbf: { lower, upper } }: TestedSubject): string | undefined {
   if (!(lower > 0 && upper <= LIFETIME_MAX)) return undefined;
   return `{unknown: ${durationText(lower, 3)}..${durationText(upper, 3)}}`;

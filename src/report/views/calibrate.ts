@@ -110,8 +110,8 @@ export function calibratedScenario(original: string, calibration: Calibration): 
   const { factors, outages } = calibration;
   const rangeOf = (range: FactorRange): string =>
     `{unknown: ${range.map((bound) => `${bound}x`).join("..")}}`;
-  // Put the warning in the title, which heads every later result. Those results would otherwise appear to
-  // come from a valid calibration.
+  // Put the warning in the scenario's title, which heads the output of every later run. Otherwise that output
+  // would appear to come from a valid calibration.
   const warning = reproducesLog(calibration)
     ? ""
     : "title: Unreliable calibration that does not reproduce the log\n";

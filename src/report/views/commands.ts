@@ -69,15 +69,18 @@ export function commandsForBatch(runs: readonly StoredResult[], folder: string):
   return [...commands, EXPORT];
 }
 
-/** Returns `command` with the options that reproduce `runs`, or an empty array if no options do. */
+/**
+ * Appends the options that reproduce `runs` to `command`, and returns it as a one-element array. The array is
+ * empty if the runs cannot be reproduced from the command line.
+ */
 function repeatCommand(purpose: string, command: string, runs: readonly RunData[]): ShellCommand[] {
   const options = repeatOptions(runs[0], runs.length === 1);
   return options === undefined ? [] : [{ purpose, command: `${command} ${options} ${OUT}` }];
 }
 
 /**
- * Returns the command-line options that reproduce a run. Returns undefined if the run needs `--set` but
- * `takesSet` says that the command does not accept it.
+ * Returns the command-line options that reproduce a run. Returns undefined if the run needs `--set` and the
+ * command does not accept it (`takesSet` is false).
  */
 function repeatOptions({ result }: StoredResult, takesSet = true): string | undefined {
   const { seed, confidence, replications, failures, plain_because, scenario } = result.run;

@@ -142,8 +142,8 @@ function longestText({ sets }: CutSetGroup): string | false {
 }
 
 /**
- * Formats the share of drawn placements in which a cut set causes its worst outcome, averaged over the sets
- * of the group.
+ * Formats the share of sampled placements in which a cut set causes its worst outcome, averaged over the cut
+ * sets in the group.
  */
 function probabilityText({ sets }: CutSetGroup): string {
   const share = sets.reduce((sum, { probability }) => sum + probability, 0) / sets.length;

@@ -15,9 +15,8 @@ import { type Blocks, type Cell, withExactCells } from "../document/document.ts"
 const ABOVE_FLOOR = `> ${Math.floor(1e8 * (1 - DOWNTIME_FLOOR / YEAR)) / 1e6} %`;
 
 /**
- * Returns the cell for a downtime per year, or for a change in it. This is the fully formatted cell `exact`,
- * unless the value is below the floor and `keepsDigits` is false, in which case it is a bound such as `< 1
- * s`.
+ * Applies the floor to a downtime per year, or to a change in it. Returns a bound such as `< 1 s` if the
+ * value is below the floor and `keepsDigits` is false. Otherwise returns `exact`, the fully formatted cell.
  */
 export function flooredTime({ estimate, lower, upper }: Estimate, exact: Cell, keepsDigits = false): Cell {
   const most = Math.max(-lower, upper);
@@ -47,8 +46,8 @@ export function flooredRange(range: Estimate, keepsDigits: boolean): Cell {
 }
 
 /**
- * Returns the cell for an availability. This is the fully formatted cell `exact`, unless the corresponding
- * downtime is below the floor and `keepsDigits` is false, in which case the digits are hidden.
+ * Applies the floor to an availability. Hides the digits if the corresponding downtime is below the floor and
+ * `keepsDigits` is false. Otherwise returns `exact`, the fully formatted cell.
  */
 export function flooredAvailability(
   availability: Estimate,
@@ -60,8 +59,8 @@ export function flooredAvailability(
   if (keepsDigits || !isBelow) return exact;
   if ((1 - lower) * YEAR < DOWNTIME_FLOOR || exact.interval === "")
     return { estimate: ABOVE_FLOOR, interval: "", exact };
-  // Showing "> floor" would suggest a lower bound on availability, but the confidence interval extends below
-  // that value.
+  // Show "nearly 100 %" instead of `ABOVE_FLOOR`, which reads as a lower bound on availability. Here the
+  // confidence interval extends below that bound.
   const { interval } = formatAvailability({ estimate: 1, lower, upper: 1 });
   return { estimate: "nearly 100 %", interval, exact };
 }

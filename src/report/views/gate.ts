@@ -113,7 +113,10 @@ export function gateView(request: GateRequest, result: GateResult, isFull = fals
   };
 }
 
-/** Says what the gate did not compare or could not decide. */
+/**
+ * Returns notes on the limits of the `--against` check, such as services that were not compared or whose
+ * result is inconclusive.
+ */
 function remarks(
   { against, is_ahead, accepts_data_loss }: GateRequest,
   result: GateResult,

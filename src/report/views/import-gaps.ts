@@ -82,7 +82,10 @@ export function importGapsSection(
   );
 }
 
-/** Returns the warnings on how much downtime inferred and assumed calls cause for `service`, as one line. */
+/**
+ * Returns, as one line, the warnings about how much of the downtime of `service` comes from inferred or
+ * assumed calls between services.
+ */
 export function uncertainCallsLine(warnings: readonly Warning[] = [], service?: string): string | undefined {
   const own = warnings.filter(
     ({ code, parts }) => ["assumed-downtime", "costliest-call"].includes(code) && parts[0] === service,

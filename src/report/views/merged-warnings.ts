@@ -14,9 +14,15 @@ export interface WarningOccurrence {
   readonly warning: Warning;
 }
 
-/** Up to this many scenarios, warnings about different components are listed separately. */
+/**
+ * With at most this many scenarios, similar warnings about different components are listed separately instead
+ * of merged.
+ */
 const SEPARATE_MAX = 3;
-/** The maximum number of components that a merged warning names for the other warnings in its group. */
+/**
+ * A merged warning quotes one warning in full, and names at most this many components that the similar
+ * warnings concern.
+ */
 const PARTS_MAX = 3;
 
 /** Groups the warnings that have the same wording apart from their names, figures and locations. */
@@ -40,8 +46,7 @@ function keyOf({ warning }: WarningOccurrence): string {
 
 /**
  * Splits similar warnings into groups by the components that they concern. With more than `SEPARATE_MAX`
- * scenarios, the warnings stay in one group unless some scenario has as many warnings as there would be
- * groups.
+ * scenarios, it splits them only if some scenario has as many of these warnings as the split has groups.
  */
 function bySubject(similar: WarningOccurrence[]): WarningOccurrence[][] {
   const subjectOf = ({ warning }: WarningOccurrence): string =>
@@ -60,7 +65,7 @@ function bySubject(similar: WarningOccurrence[]): WarningOccurrence[][] {
 
 /** A warning of one or several scenarios. */
 export interface MergedWarning {
-  /** The scenarios to which the first warning in `text` applies exactly, formatted as a list. */
+  /** The formatted list of scenarios that have exactly the warning quoted at the start of `text`. */
   readonly scope: string;
   readonly text: string;
 }
@@ -121,8 +126,8 @@ function scenarioList(found: readonly WarningOccurrence[], all: readonly WarnedS
 }
 
 /**
- * Formats `names` as a list. If it is shorter, several names are replaced by a pattern such as `kubevirt-*`,
- * using a prefix that none of `others` has.
+ * Formats `names` as a list. Names with a common prefix become a pattern such as `kubevirt-*` if that
+ * shortens the list and the pattern matches none of `others`.
  */
 function shortestList(names: readonly string[], others: readonly string[]): string {
   const stemOf = (name: string): string =>

@@ -22,8 +22,8 @@ import {
 } from "../document/document.ts";
 
 /**
- * Maps a disaster case to its reference case. A service is listed under the first only if it fares worse
- * there than in the reference case.
+ * Maps a disaster case to the reference case that it is compared with. A case lists only the services that
+ * fare worse than in its reference case.
  */
 const COMPARED_WITH: Partial<Record<DisasterCase, DisasterCase>> = {
   "failed-failover": "down",
@@ -31,7 +31,10 @@ const COMPARED_WITH: Partial<Record<DisasterCase, DisasterCase>> = {
   rebuilt: "returned",
 };
 
-/** The factor by which two times must differ to count as different, which is more than sampling explains. */
+/**
+ * Two times count as different only if their ratio exceeds this factor, which is more than sampling noise
+ * explains.
+ */
 const DISTINCT_RATIO = 1.25;
 const LOSSES_NAMED_MAX = 4;
 
@@ -59,8 +62,8 @@ export function recoverySection(table: RecoveryTable, times: ContingencyTimes): 
 }
 
 /**
- * Returns one group of rows for each case of a loss. A case that has a reference case lists only the services
- * that fare worse than in that case.
+ * Returns one group of rows for each disaster case of a loss, such as "down" or "destroyed". A case in
+ * `COMPARED_WITH` lists only the services that fare worse than in its reference case.
  */
 function groupsOf(
   rows: readonly Recovery[],

@@ -24,7 +24,10 @@ export interface ResumeTarget {
 export interface Shortfall {
   readonly services: readonly string[];
   readonly precision: number;
-  /** The precision of the least precise service. Undefined if none of the services had an outage. */
+  /**
+   * The precision that the least precise service reached: the half-width of its confidence interval divided
+   * by the estimate. Undefined if none of the services had an outage.
+   */
   readonly reached?: number;
   /**
    * A description of the estimate that `reached` refers to. Undefined if that estimate is the total downtime.
@@ -46,8 +49,8 @@ export interface Shortfall {
 
 const WITHOUT_SLO: WarningCode = "imprecise-without-slo";
 /**
- * The codes of the warnings that a run hit its limit before the services that determine its size reached the
- * target precision.
+ * The warning codes which mean that a run hit its limit before reaching the target precision for the services
+ * that determine its size.
  */
 const AT_LIMIT: readonly WarningCode[] = ["precision-not-reached", "default-limit-reached"];
 const ANY: readonly WarningCode[] = [...AT_LIMIT, WITHOUT_SLO];

@@ -57,8 +57,8 @@ export function validateViews(valid: readonly ValidScenario[]): Document[] {
 }
 
 /**
- * Returns the names of the clusters that, according to a warning, lack the capacity to lose a host under the
- * real load, even if a fresh placement would fit.
+ * Returns the names of the clusters that a warning reports as too small to lose a host under the real load.
+ * Such a cluster is listed even if a fresh placement would fit.
  */
 function shortClusters({ diagnostics }: ValidScenario): string[] {
   return diagnostics.flatMap(({ code, parts, figures }) => {

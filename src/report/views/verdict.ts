@@ -138,7 +138,8 @@ export function missedOrUndecidedSloLines(services: readonly ServiceEstimates[],
 
 /**
  * Summarizes all met SLOs in one line. The line names the service that uses the largest share of its error
- * budget, and the service whose windows are breached most often although its SLO is met on average.
+ * budget. Because an SLO that is met on average can still be breached in single windows, it also names the
+ * service with the most frequent breaches.
  */
 export function metSloLine(services: readonly ServiceEstimates[]): Line | undefined {
   const met = services.flatMap((service) =>
@@ -285,8 +286,8 @@ function breachClause({ estimates, measure, budget = {} }: Threshold): string {
   const [window, year] = [estimates?.windowBreach, estimates?.yearBreach].map(chanceCell);
   if (window === undefined)
     return `the chance of a breach is unknown without a whole ${formatWindow(budget)}`;
-  // The clause is omitted for an SLO on a share of windows or years, because its verdict has already stated
-  // that share.
+  // If the SLO limits the share of breached windows or years, omit that chance, because the verdict already
+  // states it.
   const chances = [
     ...(measure === "windows" && year ? [] : [`${joinEstimateAndInterval(window)} per window`]),
     ...(measure === "years" || !year ? [] : [`${joinEstimateAndInterval(year)} in a year`]),

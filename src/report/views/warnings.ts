@@ -67,7 +67,7 @@ export function isAssumedRecovery({ code }: Warning): boolean {
 }
 
 /**
- * Returns the warnings that the downtime of the `shown` services depends on an assumed recovery, with one
+ * Returns warnings that say that the downtime of the `shown` services depends on an assumed recovery: one
  * line for restores and one for restarts. A management plane is included only if it has an SLO.
  */
 export function assumedRecoveryLines(runs: readonly Result[], shown?: readonly string[]): Line[] {

@@ -44,7 +44,10 @@ export function findingLine({
     : prefix + text;
 }
 
-/** Gives the flags that would make the verdict safe, or else the exports that could settle the unknowns. */
+/**
+ * Lists the exports that could settle unknown findings or, if there are none, the flags that would make the
+ * verdict safe.
+ */
 export function suggestionView({ safe_with, next_steps, findings }: WhatIfAnswer): Blocks {
   if (next_steps) {
     const advice = "Export these again in full, and check by hand what then stays unknown:";

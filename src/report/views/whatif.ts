@@ -25,7 +25,10 @@ const HEADINGS: Readonly<Record<WhatIfFinding["kind"], string>> = {
 };
 const TONES = { safe: "good", unsafe: "bad", unknown: "warn" } as const;
 
-/** The number of list items that fit on one screen. The lists of an answer divide it equally. */
+/**
+ * The number of list items that fit on one screen. This total is divided equally among the lists of an
+ * answer.
+ */
 const ITEMS_ON_SCREEN = 10;
 
 function listOf(heading: string, items: readonly string[], most: number): Blocks {
@@ -102,7 +105,8 @@ function listsOf({ findings, unknowns, already }: WhatIfAnswer): TitledList[] {
 function briefRollLists({ findings, already }: WhatIfAnswer): TitledList[] {
   const once = (some: readonly WhatIfFinding[]): string[] =>
     grouped(some, ({ subject, workload = subject }) => workload).map(([, same]) => findingLine(same[0]));
-  // Lasting exposures come first. Among equally lasting ones, those of a control plane's quorum come first.
+  // Lasting exposures come before temporary ones. Within each group, exposures of a control plane's quorum
+  // come first.
   const rankOf = ({ lasts, checks }: WhatIfFinding): number =>
     Number(!lasts) + Number(!checks?.includes("quorum")) / 2;
   const exposed = findings.filter(({ kind }) => kind === "exposed").sort((a, b) => rankOf(a) - rankOf(b));

@@ -53,7 +53,7 @@ export class CheckpointStore {
   readonly #folder: string;
   readonly #key: string;
   readonly #stored = new Map<string, StoredBlock[]>();
-  /** The name of each design's blocks, by the number of the design. */
+  /** The name under which each design's checkpoint blocks are stored, keyed by design number. */
   readonly #names = new Map<number, string>();
   #isEmpty = true;
   #pending: CheckpointBlock[] = [];

@@ -8,7 +8,10 @@ import { join } from "node:path";
 import { textOfFile } from "../../storage/folder/entries.ts";
 import { codeOf, withFileErrorContext } from "../../storage/results-error.ts";
 
-/** The interval at which the holder of a claim changes its file, in milliseconds. */
+/**
+ * The interval at which the holder of a claim updates the claim file to show that it is alive, in
+ * milliseconds.
+ */
 const HEARTBEAT_MS = 1_000;
 /** A claim whose file has not changed for this many milliseconds is abandoned. */
 export const CLAIM_EXPIRY_MS = 15_000;

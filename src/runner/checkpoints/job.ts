@@ -56,11 +56,13 @@ export interface JobOptions {
 export class Job {
   readonly checkpoints: CheckpointStore;
   /**
-   * The number of replications that the result being resumed holds for each simulated scenario. Undefined if
-   * there is no such result.
+   * The number of replications per scenario in the result that is being resumed. Undefined if there is no
+   * such result.
    */
   readonly earlierReplications: number | undefined;
-  /** The replications that the sweep being resumed holds for each design. Empty for any other job. */
+  /**
+   * The number of replications of each design in the sweep that is being resumed. Empty for any other job.
+   */
   readonly earlierOfDesigns: readonly number[];
   /**
    * True if the replications of the stored run that is being resumed can be reused. They can if the engine
@@ -113,8 +115,8 @@ export class Job {
   }
 
   /**
-   * Returns the pilot's choice for each of `designs`, and calls `work` only if no other shard or earlier
-   * command has done so. Returns undefined if the job is interrupted.
+   * Returns the pilot's choice for each of `designs`. Calls `work` to run the pilot, unless another shard or
+   * an earlier command has already run it. Returns undefined if the job is interrupted.
    */
   pilot(designs: readonly number[], work: PilotWork): Promise<readonly PilotChoice[] | undefined> {
     if (this.#request.method === "plain") return work();
@@ -138,7 +140,10 @@ export class Job {
     return { ...runner, checkpoints: this.checkpoints.of({ ...design, plan: runner.plan }) };
   }
 
-  /** Adds the saved replications to the staged result. `counts` has their number for each design. */
+  /**
+   * Copies the checkpointed replications into the staged result. `counts` gives the number of replications
+   * for each design.
+   */
   keepReplications(counts: readonly number[]): void {
     this.checkpoints.flush();
     const designs = counts.map((replications, i) => ({ replications, blocks: this.checkpoints.blocksOf(i) }));
@@ -206,9 +211,10 @@ function checkpointKey(name: string): string | undefined {
 }
 
 /**
- * Returns the keys of the checkpoints in `folder` that `request` cannot use: those of the result being
- * replaced, and those that another engine version wrote for the same inputs. Throws a ResultsError if
- * checkpoints belong to a run with other inputs, because they are the only copy of its replications.
+ * Returns the keys of the checkpoints in `folder` that `request` cannot use. A checkpoint is stale if it
+ * belongs to the result being replaced, or if another engine version wrote it for the same inputs. Throws a
+ * ResultsError if checkpoints belong to a run with other inputs, because they are the only copy of its
+ * replications.
  */
 export function staleCheckpointKeys(folder: string, request: Request, isShard: boolean): string[] {
   const unfinished = join(folder, UNFINISHED_FOLDER);

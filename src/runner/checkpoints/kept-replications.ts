@@ -26,7 +26,10 @@ const REPLICATIONS_PER_BLOCK = 50;
  */
 const BYTES_MAX = 1e9;
 
-/** The saved blocks of one design, which must cover its first `replications`. */
+/**
+ * The saved checkpoint blocks of one design. They must cover at least the design's first `replications`
+ * replications.
+ */
 export interface SavedDesign {
   readonly blocks: readonly StoredBlock[];
   readonly replications: number;

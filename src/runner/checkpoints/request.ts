@@ -28,7 +28,7 @@ const SHARE = z.number().gt(0).lt(1);
 const SWEEP = z.object({
   /** The swept parameters, as written after `--set`. */
   set: z.array(z.string()).readonly(),
-  /** The text of the table of `--designs`. */
+  /** The contents of the table file passed to `--designs`. */
   table: z.string().optional(),
   plan: z.union([
     z.object({ kind: z.enum(["grid", "table", "one-at-a-time"]) }),
@@ -48,11 +48,11 @@ const SIZING = z.object({
   priceSheet: z.string().optional(),
 });
 
-/** The options of `compare --against`. `file` is the scenario's name in the output. */
+/** The options of `compare --against`. `file` is the path of the scenario file, as shown in the output. */
 const GATE = z.object({
   file: z.string(),
   against: z.string(),
-  /** Set if the revision has commits that HEAD lacks. */
+  /** Set if the Git revision `against` has commits that HEAD lacks. */
   is_ahead: z.boolean().optional(),
   tolerate_s: z.number().nonnegative(),
   renamed: z.array(z.tuple([z.string(), z.string()])).optional(),
@@ -73,7 +73,9 @@ export const REQUEST = PROVENANCE.extend({
   sweep: SWEEP.optional(),
   size: SIZING.optional(),
   gate: GATE.optional(),
-  /** The real names of an imported estate, for the commands of `advise`. */
+  /**
+   * The real host, VM and workload names of an imported estate, used in the commands that `advise` suggests.
+   */
   real_names: REAL_NAMES.optional(),
   fail_on: z.literal("undecided").optional(),
   seed: z.string().max(200),
@@ -132,7 +134,7 @@ function workOf({
     text,
     files,
   ]);
-  // The confidence level is part of the work of a search, because it decides which designs the search tries.
+  // `advise` and `size` also include the confidence level, because it decides which designs they try.
   const search = command === "advise" || command === "size" ? [confidence, size && SIZING.parse(size)] : [];
   return [
     command,
@@ -234,8 +236,8 @@ export interface EarlierResult {
   /** The number of finished replications per design. */
   readonly replications: number;
   /**
-   * The number of replications of each design of a finished sweep. Later stages can have raised it above
-   * `replications`.
+   * The number of replications of each design of a finished sweep. A count can exceed `replications` if a
+   * later stage of the sweep extended that design.
    */
   readonly ofDesigns: readonly number[];
   readonly interrupted: boolean;

@@ -18,7 +18,8 @@ export function defaultWorkers(cores = availableParallelism(), root = "/"): numb
     }
   };
   const quotas = groupFolders(read).map((folder) => {
-    // Version 2 has both numbers in one file. A group without a limit has the quota "max" or -1.
+    // cgroup v2 stores the quota and period in one file, and v1 in two. A group without a limit has the quota
+    // "max" or -1.
     const text =
       read(`${folder}/cpu.max`) ||
       `${read(`${folder}/cpu.cfs_quota_us`)} ${read(`${folder}/cpu.cfs_period_us`)}`;
@@ -48,7 +49,7 @@ function groupFolders(read: (path: string) => string): string[] {
   });
 }
 
-/** Decodes a path of mountinfo, which writes spaces and backslashes as octal numbers. */
+/** Decodes a path from /proc/self/mountinfo, which writes spaces and backslashes as octal escapes. */
 function unescaped(path: string): string {
   return path.replace(/\\([0-7]{3})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 8)));
 }

@@ -1,11 +1,14 @@
-/** Shares one prescan of outages among the designs that have the same structure. */
+/**
+ * Shares one outage prescan among designs with the same structure. A prescan forces each class of failure to
+ * find the outages that it can cause.
+ */
 import { outagesAtRatesOf, type PrescannedOutage } from "../../engine/rare-events/outage-prescan.ts";
 import { hasRandomFaults } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
 import { structureOf } from "../../model/structure/structure.ts";
 import { Fingerprint } from "../fingerprint.ts";
 
-/** The most prescans that are kept. A sweep can have thousands of structures. */
+/** The maximum number of cached prescans. A sweep can have thousands of different model structures. */
 const PRESCANS_MAX = 256;
 
 interface SharedPrescan {
@@ -37,8 +40,8 @@ export class OutagePrescans {
     const shared = this.#prescans.get(key) ?? { outages: prescan(), means: fingerprint.means };
     this.#prescans.set(key, shared);
     if (this.#prescans.size > PRESCANS_MAX) this.#prescans.delete(this.#prescans.keys().next().value!);
-    // Any outage could depend on any duration, so all outages are scaled by the largest ratio of this model's
-    // mean durations to those of the prescanned design.
+    // Any outage could depend on any duration. So find the mean duration that grew by the largest factor
+    // relative to the prescanned design, and lengthen all outages by that factor.
     const stretch = fingerprint.means.reduce((most, own, i) => Math.max(most, own / shared.means[i]), 1);
     const outages = outagesAtRatesOf(model, await shared.outages);
     return outages.map((outage) => ({ ...outage, seconds: stretch * outage.seconds }));

@@ -30,13 +30,19 @@ export interface PooledRunner extends ReplicationRunner {
   readonly isShared?: true;
   /** Returns the number of threads that the pool has started. */
   threads(): number;
-  /** Returns the first `count` of the placements that the warnings examine. */
+  /** Returns the first `count` placements of the random sample that is checked for warnings. */
   placements(count: number): Promise<readonly SampledPlacement[]>;
   /** Returns the outages that the failures of the model can cause, with their expected numbers. */
   prescan(): Promise<PrescannedOutage[]>;
-  /** Searches for the unlucky placements of the model. */
+  /**
+   * Searches for unlucky placements: rare initial placements that give a service an extra single point of
+   * failure.
+   */
   searchUnlucky(): Promise<UnluckyPlacements[]>;
-  /** Finds and records a sample path. Resolves to undefined if there is no such branch. */
+  /**
+   * Finds and records the replication or branch that `request` identifies. Resolves to undefined if the
+   * requested branch does not exist.
+   */
   record(request: PathRequest): Promise<RecordedPath | undefined>;
 }
 

@@ -16,8 +16,8 @@ import type { Model } from "../../model/model.ts";
 export const WORK_PER_THREAD = 2_000_000;
 
 /**
- * The cost of an event rises by one unit for every this many instances in a cluster (measured with 1,000
- * pods).
+ * The number of instances in a cluster that makes each event costlier by one event of a small model (measured
+ * with 1,000 pods).
  */
 const INSTANCES_PER_COST_UNIT = 300;
 
@@ -38,7 +38,10 @@ export function workPerEvent(model: Model): number {
   );
 }
 
-/** The kinds of task whose replications differ severalfold in their numbers of events. */
+/**
+ * The kinds of task. Work is estimated separately for each, because their events per replication differ
+ * severalfold.
+ */
 type TaskKind = "plain" | "pilot" | "probe" | "branching";
 
 function kindOf({ plan, isTuning }: ModelTask): TaskKind {
@@ -72,13 +75,14 @@ export class ThreadCount {
   /** Returns the number of threads for the work that remains when `task` starts. */
   wantedFor(task: ModelTask): number {
     const { first, count } = task.range ?? { first: task.from, count: task.to - task.from };
-    // During a pilot, the work of the runs that follow it, one for every model, is counted too.
+    // Also count the work that follows this range: the remaining models or, during a pilot, one run for every
+    // model.
     const later = task.isTuning
       ? RUN_COST_SHARE * REPLICATIONS_MIN * this.#models.length
       : count * (this.#models.length - 1 - task.model);
     const replications = first + count - task.from + later;
-    // The total of work that arrives in many small ranges is not known in advance, so at least half as much
-    // as has been done is assumed to remain.
+    // When work arrives in many small ranges, its total is unknown. Assume that the remaining work is at
+    // least half of the work done so far.
     const expected = Math.max(replications * this.#workPerReplication(task), this.#done / 2);
     return 1 + Math.floor(expected / WORK_PER_THREAD);
   }

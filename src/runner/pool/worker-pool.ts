@@ -1,4 +1,7 @@
-/** Starts and stops the worker threads that the pools share. Each thread has a separate simulation. */
+/**
+ * Defines the base class of the worker pools, which starts and stops their threads. Each thread has a
+ * separate simulation.
+ */
 
 import { channel } from "node:diagnostics_channel";
 import type { MessagePort } from "node:worker_threads";

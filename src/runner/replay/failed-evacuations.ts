@@ -4,7 +4,7 @@
  */
 import { TIMELINE_EVENTS, type TimelineEvent } from "../../engine/timeline/table.ts";
 
-/** For each event in which a platform gives up on an instance, the reason as a clause. */
+/** Maps each event in which a platform gives up on an instance to a clause that gives the reason. */
 export const FAILED_EVACUATIONS: Partial<Record<TimelineEvent, string>> = {
   "evacuation failed by storage": "the storage was down during the evacuation",
   "evacuation failed by host return": "the host returned during its evacuation",
@@ -14,8 +14,8 @@ export const FAILED_EVACUATIONS: Partial<Record<TimelineEvent, string>> = {
 };
 
 /**
- * Returns whether an event is one with which a platform gives up on an instance. It takes the event's code
- * from a timeline's column "event".
+ * Returns whether `event`, a code from the timeline's "event" column, means that a platform gave up on
+ * restarting an instance.
  */
 export function isFailedEvacuation(event: number): boolean {
   return TIMELINE_EVENTS[event] in FAILED_EVACUATIONS;

@@ -17,9 +17,14 @@ export interface EventCriteria {
    * The incidents whose events are kept. If undefined, all events pass, including those without an incident.
    */
   readonly incidents?: ReadonlySet<number>;
-  /** Blocked drains and waits of rollouts whose events are kept in addition to those of `incidents`. */
+  /**
+   * Blocked drains and waiting rollouts. Their events are kept even if they belong to none of `incidents`.
+   */
   readonly delays?: readonly MaintenanceDelay[];
-  /** Outages during which the failed evacuations of any incident are kept, because they can prolong them. */
+  /**
+   * Failed evacuations during these outages are kept regardless of their incident, because a failed
+   * evacuation can prolong an outage.
+   */
   readonly outages?: readonly { readonly start: number; readonly duration: number }[];
   /** If specified, only events that mention one of these components are kept. */
   readonly parts?: readonly string[];

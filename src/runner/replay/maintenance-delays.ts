@@ -46,7 +46,7 @@ export class MaintenanceDelays {
     }
   }
 
-  /** Returns the delays: first the abandoned drains and endless waits, and then the longest. */
+  /** Returns all delays, longest first. Waits that never ended and abandoned drains count as the longest. */
   list(): MaintenanceDelay[] {
     const weight = ({ from, to, isAbandoned }: MaintenanceDelay): number =>
       isAbandoned ? Number.MAX_VALUE : to - from;

@@ -77,7 +77,10 @@ export async function worstSamplePath(
   return (run.plan === undefined ? replayWorstReplication : replayWorstOutage)(run, service, record);
 }
 
-/** Finds and records a sample path. Resolves to undefined if there is no such branch. */
+/**
+ * Finds and records the replication or branch that `request` identifies. Resolves to undefined if the
+ * requested branch does not exist.
+ */
 export type PathRecorder = (request: PathRequest) => Promise<RecordedPath | undefined>;
 
 /** Finds and records a sample path on the current thread. */

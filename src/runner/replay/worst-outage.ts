@@ -20,7 +20,7 @@ import type { StoredRun } from "../stored/stored-run.ts";
  */
 const RETURN_PERIOD = 1000 * YEAR;
 /**
- * The outage reported as the worst must be among the longest 1/`OUTAGES_LEAST` of a service's outages.
+ * The outage reported as the worst must be among the longest tenth (1 / this value) of a service's outages.
  * Without this limit, a service that fails only about once per return period (1,000 years) would report a
  * typical outage as its worst.
  */
@@ -75,7 +75,8 @@ export type RunWithOutages = SampledRun &
   ((RowsOfRun & Pick<StoredRun, "lacksOutages">) | { readonly lacksOutages: true });
 
 /**
- * If a run stored no outages, its first replications are simulated again until they reach this many events.
+ * If a run stored no outages, its first replications are simulated again to recover them. The simulation
+ * stops once it has processed this many events.
  */
 const REPEATED_EVENTS = 1_000_000;
 

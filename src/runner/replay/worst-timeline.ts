@@ -38,8 +38,8 @@ export interface WorstTimeline
 const OUTAGES_MAX = 10_000;
 
 /**
- * Extracts the outages and events that the report shows for the replication in which a service had the most
- * downtime.
+ * Extracts the outages and events that the report shows for a service's worst case, which is a replication or
+ * a branch.
  */
 export function timelineOf(worst: WorstSamplePath, model: Model): WorstTimeline {
   const { service, seed, replication, of, downtime, apart, longest, overview, events } = worst;

@@ -14,7 +14,9 @@ const LASTING_EFFECT = z.strictObject({
   oversampling: z.number().positive().optional(),
 });
 
-/** The fields of a plan other than its frequencies. Formats before 8 have only `classes`. */
+/**
+ * The schemas of a plan's fields, except `frequencies`. Storage formats before version 8 have only `classes`.
+ */
 export const PLAN_FIELDS = {
   classes: z.array(z.string()),
   lasting: z.array(z.string()).optional(),

@@ -40,7 +40,10 @@ export interface RunScenario {
   readonly defaultRates: readonly DefaultRate[];
   /** Returns the warnings about the scenario's settings. The checks run once, on the first call. */
   readonly warnings: () => readonly Warning[];
-  /** Returns a warning for each unresolved gap of the import that generated the scenario. */
+  /**
+   * Returns a warning for each unresolved gap of an imported scenario. A gap is a fact that the inventory
+   * lacks or the model leaves out.
+   */
   readonly gaps?: () => readonly Warning[];
   readonly imported?: () => ImportedValues | undefined;
 }

@@ -79,9 +79,9 @@ function mirrorProblem(
 }
 
 /**
- * Models the single array `array` as a mirror with one side, if a link separates it from any host of the
- * cluster. During a partition, its volumes are then available only on the array's side. Otherwise returns
- * undefined.
+ * If an inter-site link separates the single storage array `array` from any host of the cluster, models it as
+ * a mirror with one side. During a partition, its volumes are then available only on the array's side.
+ * Returns undefined if no link separates them.
  */
 export function compileRemoteArray(
   compilation: Compilation,
@@ -111,8 +111,9 @@ export function compileRemoteArray(
 }
 
 /**
- * Returns the voters of a replicated datastore that has two sides or monitors, and otherwise undefined.
- * `holders` are the hosts that store its replicas, which are kept in different domains of the kind `apart`.
+ * Returns the arbitration rules of a replicated datastore, or undefined if it has neither monitors nor two
+ * sides and a witness. `holders` are the hosts that store its replicas, which are kept in different domains
+ * of the kind `apart`.
  */
 export function arbitrationOf(
   compilation: Compilation,

@@ -70,7 +70,10 @@ export class Compilation {
    * and dependencies.
    */
   domainsWithin: WeakMap<readonly number[], Map<number, readonly number[]>> | undefined;
-  /** The domains that links join. The list is complete once all domains have been added. */
+  /**
+   * The indexes of the locations at the ends of inter-site links. The list is complete once all domains have
+   * been added.
+   */
   readonly sites: number[] = [];
   readonly hosts: Host[] = [];
   readonly groups: InstanceGroup[] = [];
@@ -232,7 +235,10 @@ export class Compilation {
     this.commonCauses.push(commonCause);
   }
 
-  /** Reports a mean time between failures, in seconds, that is zero or implausibly short for the horizon. */
+  /**
+   * Reports an error if `meanLifetime`, a mean time between failures in seconds, is zero or implausibly short
+   * for the horizon.
+   */
   checkLifetime(path: KeyPath, meanLifetime: number): void {
     if (meanLifetime === 0) this.report(path, "the time between failures must be greater than zero");
     else this.checkFailures(path, this.scenario.horizon / meanLifetime);

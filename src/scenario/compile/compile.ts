@@ -87,8 +87,8 @@ function finished(resolved: Resolved, assembled: Model): Model {
 }
 
 /**
- * Clones a model, so that its objects share few V8 hidden classes. This makes reading them up to five times
- * faster.
+ * Clones a model, which reduces the number of distinct V8 hidden classes among its objects. This makes
+ * reading them up to five times faster.
  */
 function withFewShapes(model: Model): Model {
   return structuredClone(model);

@@ -1,6 +1,7 @@
 /**
- * Chooses the controller hosts of a cluster that names none, as an installer would. The choice follows from
- * the site's structure. Host names decide only between equivalent hosts, and the order of hosts never does.
+ * Chooses controller hosts as an installer would, for a cluster that names none. The choice follows from the
+ * site's structure. Host names only break ties between equivalent hosts, and the order of the hosts has no
+ * effect.
  */
 import { mean } from "../../kernel/distributions.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
@@ -53,7 +54,10 @@ export function chooseControllers(
   return chosen.sort((a, b) => a - b);
 }
 
-/** Returns the candidates in the order in which equivalent hosts are chosen. */
+/**
+ * Returns a controller candidate for each of `hosts`. Among equivalent candidates, the one listed first is
+ * chosen.
+ */
 function candidatesOf(
   compilation: Compilation,
   cluster: string,

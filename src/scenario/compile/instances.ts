@@ -306,7 +306,10 @@ function reservationsOf(
   return { guaranteed: own, counted: own.map(countedOf) };
 }
 
-/** Reports an instance group whose size, reservation or CPU generation fits no host, even an empty one. */
+/**
+ * Reports an error for an instance group whose size, reservation or CPU generation fits no host, even an
+ * empty one.
+ */
 function checkFits(
   compilation: Compilation,
   { hosts, cluster }: ClusterScope,

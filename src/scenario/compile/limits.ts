@@ -20,8 +20,8 @@ export const MODEL_LIMITS = {
   instances: 500_000,
   "ways to fail": 2_000_000,
   /**
-   * The maximum number of links in the whole model. A link connects a component to a dependency, a placement
-   * rule or a common cause.
+   * The maximum number of references in the whole model from a component to a dependency, a placement rule or
+   * a common cause.
    */
   ties: 10_000_000,
   /**

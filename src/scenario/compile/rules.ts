@@ -109,8 +109,8 @@ export function addAffinityGroups(
 }
 
 /**
- * Returns the hosts that a rule must assign to a domain of the kind `over`. A diskless controller outside all
- * such domains is left out, because it never runs instances.
+ * Returns the hosts that a placement rule must map to a domain of the kind `over`. These are all of the
+ * cluster's hosts, except diskless controllers outside every such domain, which never run instances.
  */
 function hostsToPlace(
   compilation: Compilation,

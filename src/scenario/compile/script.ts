@@ -212,7 +212,7 @@ function pathsOf(
   ];
 }
 
-/** Reports the keys that do not apply to the action or targets of a script line. */
+/** Reports an error for each key of a script line that does not apply to the line's action or targets. */
 function checkFields(
   compilation: Compilation,
   path: KeyPath,

@@ -26,7 +26,8 @@ export function isStorageArray({ name, isName }: StorageSpec, names: Names): boo
 }
 
 /**
- * Reports a `storage` that is neither an array nor a kind of storage that the cluster's platform supports.
+ * Reports an error for a `storage` value that names neither an array nor a kind of storage that the cluster's
+ * platform supports.
  */
 export function reportUnknownStorage(
   compilation: Compilation,

@@ -13,7 +13,7 @@ export interface ValueWithFixedFlag extends ExplainedValue {
   readonly setWith?: string;
 }
 
-/** The key of a service that sets each timing of its quorums. */
+/** Maps each timing parameter of a quorum to the scenario key of the service that sets it. */
 const KEY_OF_TIMING: ReadonlyMap<string, string> = new Map([
   ["electionTimeout", "election-timeout"],
   ["heartbeat", "heartbeat-interval"],
@@ -60,8 +60,8 @@ function refusalTest({ asWritten }: Resolved): (row: ExplainedValue) => boolean 
       return false;
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      // An error below the path means that the path is accepted, and only the value needs a different
-      // notation.
+      // An error at a key nested under `path` means that `path` itself is accepted, and only the value needs
+      // a different notation.
       return !error.problems.some((problem) => problem.path.startsWith(`${path}.`));
     }
   };

@@ -3,7 +3,10 @@
  * other mark for these, so the names are part of its format and must not change.
  */
 
-/** Names the service that needs one pod of a StatefulSet. */
+/**
+ * Returns the name of the service that an import derives for pod number `ordinal` of the StatefulSet
+ * `workload`.
+ */
 export function podServiceName(workload: string, ordinal: number): string {
   return `${workload}-pod-${ordinal}`;
 }
@@ -18,8 +21,8 @@ export function sharedTagName(stem: string): string {
 }
 
 /**
- * Returns whether `name` has the form that `sharedTagName` produces, with or without the suffix, such as
- * `_2`, that is added if the name is already taken.
+ * Returns whether `name` has the form that `sharedTagName` produces. It may end in a suffix such as `_2`,
+ * which is added if a name is already taken.
  */
 export function isSharedTagName(name: string): boolean {
   return /.-pods(_\d+)?$/.test(name);

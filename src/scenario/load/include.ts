@@ -62,8 +62,8 @@ export function withIncluded(
   }
   const own = scenarioIn(main.file, name, read(name, folderOf(main.file.fileName) + written, main.file));
   const base = withIncluded(own, read, [...chain, name]);
-  // If the included file itself includes another, its changes to host groups are applied as they would be if
-  // it were run directly.
+  // If the included file is itself an overlay, resize its host groups in the same way as when that file is
+  // run directly.
   const included = base.included ? withResizedHosts(base.data, [base.included]) : base.data;
   const { include: _, ...overlay } = main.data;
   const includedAt = (path: KeyPath) =>
@@ -75,8 +75,8 @@ export function withIncluded(
 
 /**
  * Returns the text of the file `name`, which the scenario refers to at `path`. It looks in the outermost
- * scenario's folder first. If the key comes from an included file, it then tries the folder of each file in
- * `includes`, up to and including that file.
+ * scenario's folder first. If the reference is in an included file, it then tries the folder of each file in
+ * `includes`, ending with the file that contains the reference.
  */
 export function readFileViaIncludeFolders(
   name: string,

@@ -73,7 +73,10 @@ export interface Resolved {
   readonly variants: readonly string[];
   /** The name of the selected variant, or undefined for the baseline. */
   readonly variant: string | undefined;
-  /** The changes of the selected variant by dotted path, and the written data that they apply to. */
+  /**
+   * `changes` holds the selected variant's new values by dotted path, and `base` is the baseline as the user
+   * wrote it.
+   */
   readonly variantChanges?: { readonly changes: Readonly<Record<string, unknown>>; readonly base: RawMap };
   /** The values that the caller overrode, keyed by dotted path. */
   readonly overrides: Readonly<Record<string, unknown>>;
@@ -115,7 +118,9 @@ function parsedOnce(written: WrittenScenario): Parsed {
   return parsed;
 }
 
-/** Reads `written` with other `overrides`, without parsing its text again. */
+/**
+ * Reads the scenario `written` again with `overrides` in place of its own overrides, reusing its parsed YAML.
+ */
 export function readWithOverrides(
   written: WrittenScenario,
   overrides: WrittenScenario["overrides"],
@@ -204,8 +209,8 @@ export function readScenario(
     written,
     raw: legacy === undefined ? context.raw : effectiveByOldPath(legacy, values),
     values,
-    // Merge both lists, because in a 0.1.0 scenario `values` omits repeated groups but includes settings that
-    // override those in `read`.
+    // Merge both lists, because they differ for a scenario in the 0.1.0 format. There, `values` omits every
+    // hosted control plane tenant but the first, and it adds 0.1.0 settings that override rows of `read`.
     assumed: [...new Map([...read, ...values].map((value) => [value.path, value])).values()].filter(
       ({ range }) => range !== undefined,
     ),
@@ -259,8 +264,8 @@ export function resolveInclude(main: Parsed, textOf: NonNullable<ReadOptions["te
 }
 
 /**
- * Returns a copy of a row of `quorate explain` output in which an uncertain value appears as the user wrote
- * it, such as `5y..20y`. The median, which the row showed before, moves to the field `standsFor`.
+ * Returns a copy of a `quorate explain` row that shows an uncertain value as the user wrote it, such as
+ * `5y..20y`. The row's original value, the median, moves to `standsFor`.
  */
 function withRanges(explained: ExplainedValue, written: RawMap): ExplainedValue {
   const value = shortText(valueAt(written, parsePath(explained.path)));

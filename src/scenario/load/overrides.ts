@@ -44,8 +44,9 @@ function check(path: readonly string[], value: unknown): void {
 }
 
 /**
- * Returns the child of `parent` at `key`, creating it if necessary. Short forms are expanded so that `next`
- * can be set in them: `ha` becomes `{ha: {}}`, and `5` becomes `{count: 5}`.
+ * Returns the child of `parent` at `key`, creating it if necessary. A short form is expanded to a map so that
+ * `next`, the following key of the path, can be set in it: `ha` becomes `{ha: {}}`, and `5` becomes `{count:
+ * 5}`.
  */
 function ensureChild(parent: RawMap, key: string, next: string): unknown {
   if (!Object.hasOwn(parent, key) || parent[key] === null) parent[key] = {};

@@ -1,6 +1,6 @@
 /**
- * Reads untrusted files, with a limit on their size. A scenario can only name files in or below its folder,
- * or in one that the user allows.
+ * Reads untrusted files, with a limit on their size. A scenario can name only files in or below its own
+ * folder or a folder that the user allows.
  */
 import { closeSync, constants, fstatSync, openSync, readSync, realpathSync, statSync } from "node:fs";
 import { dirname, isAbsolute, relative, resolve, sep } from "node:path";
@@ -52,7 +52,8 @@ export function readStandardInput(maxBytes: number): Buffer {
 
 /**
  * Reads the file `name` that the scenario file `scenario` refers to. Throws an UnreadableFileError unless it
- * is a regular file of at most `maxBytes` whose real path is in or below the scenario's folder.
+ * is a regular file of at most `maxBytes` whose real path is in or below the scenario's folder or an allowed
+ * folder.
  */
 export function readReferencedFile(name: string, scenario: string, maxBytes: number): Buffer {
   if (SHELL_STREAM_PATH.test(scenario))

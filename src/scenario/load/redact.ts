@@ -7,7 +7,7 @@ import { definedNamePredicate, isScenarioVocabulary, WORD } from "./public-words
 
 /** Matches quoted text in an error message, even if the text was truncated. */
 const IN_QUOTES = /"((?:[^"\\]|\\.)+?)(?:"|\\?\.\.\.)/g;
-/** Matches the start of a "there is no …" message, up to the quoted name that is undefined. */
+/** Matches the text before the quoted name in a message of the form `there is no … "name"`. */
 const BEFORE_INVALID = /^there is no [^";]*$/;
 /** The minimum length of a word to redact. Shorter words, such as "of" or "2", can occur in any message. */
 const REDACTED_LENGTH_MIN = 4;
@@ -27,9 +27,9 @@ interface FileWords {
 const FILE_WORDS = new WeakMap<Document, FileWords>();
 
 /**
- * Replaces text from the included `document` with ellipses in `message`. quorate's own vocabulary and the
- * names that the file's `data` defines are kept. `value` is the YAML node at the error's position, and `key`
- * is its key node if the key is invalid.
+ * Returns `message` with any text from the included `document` replaced by ellipses. It keeps quorate's own
+ * vocabulary and the names that the file's `data` defines. `value` is the YAML node at the error's position,
+ * and `key` is its key node if the key is invalid.
  */
 export function redact(
   message: string,

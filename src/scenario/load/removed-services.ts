@@ -5,9 +5,9 @@ import { asMap, isMap, type RawMap, transformNestedMaps, valueAt } from "../path
 import { isPodServiceName, isSharedTagName } from "./imported-names.ts";
 
 /**
- * Returns `written` without its calls and start dependencies on removed services, which are those set to
- * `none` or that a variant has deleted from `base`. An entry point that only calls other services and has no
- * SLO is removed too if its backend, the last service that it calls, is removed.
+ * Returns `written` without its calls and start dependencies on removed services. A service is removed if it
+ * is set to `none` or a variant has deleted it from `base`. An entry point that only calls other services and
+ * has no SLO is removed together with its backend, the last service that it calls.
  */
 export function withoutRemovedServices(written: RawMap, base: RawMap): RawMap {
   const services = asMap(written.services);

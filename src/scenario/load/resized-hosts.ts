@@ -18,9 +18,10 @@ const HOSTS_MAX = 50_000;
 type Listing = [place: string, hosts: (string | undefined)[]][];
 
 /**
- * Returns `written` with each group's list of hosts extended or shortened to match its `count`, if the count
- * has changed from one of the `originals` but the list has not. Instances lose their initial placement on
- * removed hosts, and the stopped VMs of those hosts are dropped.
+ * Returns `written` with each group's list of hosts extended or shortened to match its `count`. A group is
+ * resized only if one of `originals`, the scenario before the changes, has the same list but a different
+ * count. Instances lose their initial placement on removed hosts, and the stopped VMs of those hosts are
+ * dropped.
  */
 export function withResizedHosts(written: RawMap, originals: readonly RawMap[]): RawMap {
   if (!isMap(written.clusters)) return written;
@@ -36,8 +37,8 @@ export function withResizedHosts(written: RawMap, originals: readonly RawMap[]):
     const changed = earlier.filter((groups) => JSON.stringify(groups) !== JSON.stringify(hosts));
     if (changed.length === 0) return { ...cluster, hosts };
     const kept = new Set(listedHostNames(hosts));
-    // The hosts of a group without a list of names get numbered names, which are collected here because one
-    // of them can equal an old name.
+    // A group without a list of names gets numbered host names, such as `esx-03`. A host that is no longer
+    // listed still exists if its name is one of these.
     const isNumbered = (host: string): boolean => {
       const [, key = "", number] = /^(.*)-(\d\d+)$/.exec(host) ?? [];
       const group = valueAt(hosts, [key]);
@@ -95,8 +96,9 @@ function listingOf(group: RawMap): Listing {
 }
 
 /**
- * Adds or removes hosts until the group has the wanted number. A new host goes to the emptiest location. A
- * removal takes the last host of the fullest location, and prefers a host that no affinity rule names.
+ * Returns `group` with hosts added to or removed from its `in` key until their number equals its `count`. A
+ * new host goes to the emptiest location. A removal takes the last host of the fullest location, and prefers
+ * a host that no affinity rule names.
  */
 function fittedToCount(group: RawMap, key: string, instances: RawMap): RawMap {
   const { count } = group;

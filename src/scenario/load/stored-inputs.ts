@@ -6,8 +6,8 @@ import { readJson } from "../../storage/read-json.ts";
 import { RUN_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
 
 /**
- * Reads the JSON file `name` from the folder of the file `scenario`. Returns undefined unless that file
- * exists and `scenario` is the copy in a results folder.
+ * Reads the JSON file `name` from the folder of the scenario file `scenario`. Returns undefined if the JSON
+ * file is missing, or if `scenario` is not the copy stored in a results folder.
  */
 export function readStoredInput<T>(scenario: string, name: string, schema: z.ZodType<T>): T | undefined {
   const [file, manifest] = [name, RUN_FILE].map((each) => join(dirname(scenario), each));

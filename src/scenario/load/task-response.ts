@@ -24,8 +24,8 @@ export function isResponseMeasured({ policies, recovery }: Scenario["clusters"][
 }
 
 /**
- * Returns the `quorate explain` rows for the default response time for failovers and restores, one for each
- * cluster that uses it.
+ * Returns one `quorate explain` row for each cluster that uses the default response time for failovers and
+ * restores.
  */
 export function taskResponses({ people = {}, clusters, services = {} }: Scenario): ExplainedValue[] {
   const hasData = Object.values(services).some(({ backup }) => backup !== undefined);

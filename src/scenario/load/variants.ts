@@ -23,8 +23,8 @@ export interface WithVariants {
 const VARIANTS_MAX = 100;
 
 /**
- * Splits the raw data `user` into its baseline, named `scenario`, and its variants. Only the shape of each
- * variant is checked here; its values are checked when it is read.
+ * Splits the unvalidated scenario `user` into its baseline and its variants. `scenario` is the name of the
+ * baseline. Only the shape of each variant is checked here; its values are checked when it is read.
  */
 export function takeVariants(user: RawMap, scenario: string): WithVariants {
   const { variants: written, ...base } = user;

@@ -1,7 +1,7 @@
 /** Interprets the objects and lists in a log's cells, whether they are JSON values or serialized as text. */
 import { fieldsOf, textOf } from "../../text/json/values.ts";
 
-/** Returns a JSON value as text. An object that refers to another record gives that record's name. */
+/** Returns a JSON value as text. An object that refers to another record is shown as that record's name. */
 export function cellTextOf(value: unknown): string {
   if (typeof value === "string") return value.trim();
   if (typeof value === "boolean") return String(value);

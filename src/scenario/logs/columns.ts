@@ -75,7 +75,7 @@ const USUAL_NAMES: Readonly<Record<LogColumnRole, readonly string[]>> = {
 
 /**
  * The maximum number of columns read for one field of an outage, such as its service or cause. Jira repeats a
- * column for each value of a field, but no real log has more than this.
+ * column for each value of a field, but real logs stay within this limit.
  */
 const COLUMNS_MAX = 50;
 

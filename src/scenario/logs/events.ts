@@ -144,7 +144,10 @@ export function pairEvents(table: LogTable, events: readonly OutageEvent[]): Pai
   return outages;
 }
 
-/** Returns whether most values of a column occur in both a start and an end event of the same component. */
+/**
+ * Returns whether `column` identifies faults, which it does if most of its values in end events also occur in
+ * a start event of the same component.
+ */
 function identifies(table: LogTable, column: number, events: readonly OutageEvent[]): boolean {
   const [starts, ends] = [new Set<string>(), new Set<string>()];
   for (const { row, part, isStart } of events) {

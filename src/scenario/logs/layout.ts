@@ -13,7 +13,9 @@ export type LogLayout = Readonly<
   Record<"start" | "end" | "duration" | "event" | "part" | "service" | "cause", readonly number[]>
 >;
 
-/** Returns the tests that find the header line of a CSV log, the strictest first. */
+/**
+ * Returns predicates that test whether a line of a CSV log is its header, ordered from strictest to loosest.
+ */
 export function headerTests(options: LogTableOptions): ((names: readonly string[]) => boolean)[] {
   const has = (names: readonly string[], role: LogColumnRole, name?: string) =>
     (name === undefined ? usualColumns(names, role) : namedColumns(names, name)).length > 0;

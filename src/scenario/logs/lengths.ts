@@ -117,7 +117,10 @@ function secondsIn(text: string, unit: string | undefined): ParsedLength {
   );
 }
 
-/** Returns the seconds in the unit `word` of the duration `text`, or NaN if it is unknown or ambiguous. */
+/**
+ * Returns the length of the unit `word` in seconds, or NaN if it is unknown or ambiguous. The whole duration
+ * `text` decides whether "M" means minutes or months.
+ */
 function stepOf(word: string, text: string): number {
   if (word === "m" || (word === "M" && /\d ?[DHS]\b/.test(text))) return 60;
   // Zabbix writes a month of 30 days as M, as in `1M 2d 3h`.

@@ -22,8 +22,8 @@ export interface Log {
    */
   readonly isSampled: boolean;
   /**
-   * What monitoring showed of each component, keyed by name and including those that never failed. Most log
-   * formats lack this information.
+   * The periods in which monitoring saw each component up and down, keyed by component name. Components that
+   * never failed are included. Most log formats lack this information.
    */
   readonly watched?: ReadonlyMap<string, ObservedPeriods>;
   /**

@@ -5,8 +5,8 @@ import type { Log, LogEntry, ObservedPeriods, Period } from "./log.ts";
 import { differenceOf, periodAt, totalLength, unionOf } from "./periods.ts";
 
 /**
- * The seconds for which Prometheus repeats the last sample of a series that has stopped without a staleness
- * marker. This is the default of its flag `--query.lookback-delta`.
+ * How long Prometheus repeats the last sample of a series that has stopped without a staleness marker, in
+ * seconds. This is the default of its flag `--query.lookback-delta`.
  */
 const LOOKBACK = 300;
 
@@ -43,7 +43,8 @@ export function outagesIn({ down }: ObservedPeriods, part: string, last: number)
 
 /**
  * Returns the periods in which a component's failures could be observed. Each lasts from an up sample to the
- * next gap, which excludes any outage that was already in progress when the samples began or resumed.
+ * next gap in the samples. An outage that was already in progress when the samples began or resumed is
+ * therefore excluded.
  */
 export function watchedPeriods(states: ObservedPeriods): Period[] {
   return sampledPeriods([states]).flatMap(({ from, until }) => {
@@ -65,7 +66,8 @@ export function gapNotes(log: Log, components: readonly ObservedPeriods[], treat
   const sampled = sampledPeriods(log.watched?.values() ?? []);
   const gaps = differenceOf([{ from: log.first, until: log.last }], sampled);
   const sampledTime = totalLength(sampled);
-  // Series of raw samples begin and end at different moments within a step, which is not a gap.
+  // Ignore less than one step of missing time, because series of raw samples begin and end at different
+  // moments within a step.
   const missing = components
     .map((states) => sampledTime - totalLength(states.up) - totalLength(states.down))
     .filter((time) => time > log.resolution - 0.001);

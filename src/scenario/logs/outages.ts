@@ -89,7 +89,7 @@ export function outagesByPart<Part>(
 }
 
 /**
- * Merges each outage that starts exactly when the previous one ends into that one, because the component was
+ * Merges two consecutive outages if the second starts exactly when the first ends, because the component was
  * never up between them.
  */
 function withoutTouching(outages: readonly Outage[]): Outage[] {
@@ -136,8 +136,8 @@ function monitoredOutages<Part>(
 }
 
 /**
- * Returns notes on the time and the outages that are left out of an estimate for `period` because the log has
- * no samples for them.
+ * Returns notes on what an estimate for `period` leaves out: time before or after the log's samples, and
+ * outages that were already in progress when the samples began or resumed.
  */
 export function unobservedNotes<Part>(
   log: Log,

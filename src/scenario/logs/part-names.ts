@@ -3,8 +3,9 @@ import { hostFinder } from "../../text/host-names.ts";
 
 /**
  * Returns a function that finds the index of a name in `names`, whose entries may have a cluster prefix
- * (prod/esx-07). It accepts every spelling of a host name and, failing that, loose matches such as ESX07 for
- * esx-07 and "Kubernetes API" for kubernetes-api. It returns undefined unless exactly one entry matches.
+ * (prod/esx-07). It first matches host names regardless of case and DNS domain, and then tries loose matches
+ * such as ESX07 for esx-07 and "Kubernetes API" for kubernetes-api. It returns undefined unless exactly one
+ * entry matches.
  */
 export function partFinder(names: readonly string[]): (name: string) => number | undefined {
   const [exactly, loosely] = [(name: string) => name, looseSpelling].map((normalize) => {
@@ -33,8 +34,8 @@ function looseSpelling(name: string): string {
 }
 
 /**
- * Returns a function that translates a log's names by the user's mapping `names`, whose keys match any
- * spelling of a host name. Other names are returned unchanged.
+ * Returns a function that translates a name in a log through the user's mapping `names`. Keys match as host
+ * names, so case and an omitted DNS domain do not matter. Other names are returned unchanged.
  */
 export function logNameTranslator(names: Readonly<Record<string, string>>): (name: string) => string {
   const find = hostFinder(Object.keys(names));

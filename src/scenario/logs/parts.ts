@@ -199,11 +199,14 @@ function isHostLike(name: string): boolean {
   return /^[\w.:/-]+$/.test(name) && !/^\d+$/.test(name) && (/[\d_-]|\.\w/.test(name) || !/[A-Z]/.test(name));
 }
 
-/** Returns the columns with the ID and the group of the names in `column`, or -1 where there is none. */
+/**
+ * Returns the indices of the columns that hold the ID and the group of the component named in `column`. An
+ * index is -1 if there is no such column.
+ */
 function qualifiersOf(plain: readonly string[], column: number): { id: number; group: number } {
   const stem = plain[column].replace(/(name|s)$/, "");
-  // Accept a column called "Group" only beside a component. Beside a host, it usually holds the team that
-  // handled the ticket.
+  // Accept a column called "Group" only if the name column is called "Component", "Part" or "Name". In a log
+  // of hosts, "Group" usually holds the team that handled the ticket.
   const groups = /^(component|part|)$/.test(stem) ? ["componentgroup", "group", "groupname", "groupid"] : [];
   const places = /service/.test(stem) ? [] : ["cluster", "clustername", "datacenter", "site"];
   const group = [...groups, ...places].map((name) => plain.indexOf(name)).find((index) => index >= 0);

@@ -114,7 +114,10 @@ export class LogProblems {
     if (this.#reported.length > 0) throw this.#error(false);
   }
 
-  /** Returns the offset of the first JSON string that begins with `text`, or else of the bare text. */
+  /**
+   * Returns the file offset of the first JSON string that begins with `text`, or else of the first unquoted
+   * occurrence of `text`.
+   */
   #offsetOf(text: string): number {
     const at = this.#text.indexOf(JSON.stringify(text).slice(0, -1));
     return at < 0 ? this.#text.indexOf(text) : at;

@@ -30,7 +30,10 @@ const MESSAGES_MAX = 3;
 
 const RANGE_QUERY = "save a response of /api/v1/query_range";
 
-/** Returns whether `json` is a response of the Prometheus API, or its `data` or `result` alone. */
+/**
+ * Returns whether `json` is a Prometheus API response, either whole or reduced to its `data` or `result`
+ * field.
+ */
 export function isPrometheusResponse(json: unknown): boolean {
   return dataOf(json).resultType !== undefined || fieldsOf(json).errorType !== undefined;
 }
@@ -43,8 +46,8 @@ function dataOf(json: unknown): JsonFields {
 }
 
 /**
- * Returns the series of a range query response that have samples, and notes on whatever else the response
- * reports. Throws a LogError if it is any other kind of response.
+ * Returns the non-empty series of a range query response, and notes on the server's warnings and on skipped
+ * series. Throws a LogError if the response is an error, is not from a range query, or has no samples.
  */
 export function seriesInResponse(
   json: unknown,
@@ -144,7 +147,10 @@ function sampleValue(text: string, problems: LogProblems): number {
   );
 }
 
-/** Returns a function to call once for each row of a response. It throws a LogError at the row limit. */
+/**
+ * Returns a function to call once for each run of equal samples in a response. It throws a LogError once
+ * there are more than `ROWS_MAX` runs.
+ */
 export function rowCounter(problems: LogProblems): () => void {
   let rows = 0;
   return () => {

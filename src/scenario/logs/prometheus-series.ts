@@ -1,4 +1,7 @@
-/** Decides from their labels which Prometheus series show outages, and of which components. */
+/**
+ * Uses the labels of Prometheus series to decide which series show outages and which component each one
+ * describes.
+ */
 import { grouped } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { textOf } from "../../text/json/values.ts";

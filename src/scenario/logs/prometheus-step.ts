@@ -2,7 +2,7 @@
 import { formatDuration } from "../../text/format/format.ts";
 import { FILE_START, type LogProblems } from "./problems.ts";
 
-// All times in this module are in whole milliseconds.
+// All times in this module are in whole milliseconds, unless stated otherwise.
 const SECOND_MS = 1000;
 const HOUR_MS = 3_600_000;
 
@@ -12,14 +12,13 @@ const STEPS_MAX = 11_000;
 export const CONSECUTIVE_STEPS = 1.5;
 
 /**
- * The longest spacing of timestamps that can be accepted as the query's step. A spacing of up to an hour
- * needs no further evidence, because that step is enough to query a year. A longer one is assumed to be the
- * step only if at least `LONG_STEP_TIMES` timestamps fit it, and one beyond this limit may come from a daily
- * schedule or from chance.
+ * The longest spacing of timestamps that is accepted as the query's step. Anything longer may come from a
+ * daily schedule or from chance. A spacing of more than an hour also needs at least `LONG_STEP_TIMES`
+ * distinct timestamps as evidence, because a step of an hour is enough to query a year.
  */
 const LONG_STEP_MAX = 6 * HOUR_MS;
 const LONG_STEP_TIMES = 8;
-/** The minimum number of equal intervals from which a series is assumed to be sampled regularly. */
+/** The minimum number of equal intervals that a series needs to count as regularly sampled. */
 const REGULAR_INTERVALS = 5;
 
 /**
@@ -115,8 +114,8 @@ function intervalsIn(timestamps: readonly Float64Array[]): Float64Array {
 }
 
 /**
- * Returns the median interval between consecutive samples. The tenth percentile of the sorted `intervals`
- * decides which samples are consecutive, so that neither gaps nor a few stray samples affect the result.
+ * Returns the median of the sorted `intervals`, ignoring gaps. An interval counts as a gap if it is at least
+ * 1.5 times the tenth percentile, a reference that a few stray samples do not affect.
  */
 function usualInterval(intervals: Float64Array): number | undefined {
   const limit = CONSECUTIVE_STEPS * intervals[Math.floor(intervals.length / 10)];

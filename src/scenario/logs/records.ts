@@ -18,7 +18,7 @@ const WRAPPERS = ["fields", "attributes", "properties", "labels", "_source"];
 
 interface RecordList {
   readonly records: readonly unknown[];
-  /** The number of objects in the other lists of the same response. */
+  /** The number of objects that are skipped because they are in other lists of the same response. */
   readonly others: number;
 }
 

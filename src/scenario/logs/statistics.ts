@@ -15,7 +15,7 @@ export const MEASURES = ["count", "median", "total", "together", "most"] as cons
 export type Measure = (typeof MEASURES)[number];
 
 /**
- * The window within which outage starts count as one failure, in seconds. The tickets for one power cut are
+ * Outages that start within this many seconds count as one failure, because the tickets for one power cut are
  * not all opened at the same moment.
  */
 export const SAME_FAILURE_WINDOW = 600;
@@ -34,8 +34,8 @@ export interface LogCoverage {
    */
   readonly parts: ReadonlyMap<number, { readonly subject: number; readonly periods: readonly Period[] }>;
   /**
-   * True if each period is an unbroken run of monitoring samples. Its first sample cannot show a component
-   * failing, and an outage is seen only until the period ends.
+   * True if each period is an unbroken run of monitoring samples. An outage that is already in progress at a
+   * period's first sample is then not counted, and other outages are truncated at the period's end.
    */
   readonly isMonitored: boolean;
   /** The end of the observation period, in seconds. Outages that last beyond it are truncated. */

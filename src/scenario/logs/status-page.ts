@@ -4,7 +4,10 @@ import { fieldsOf, itemsOf, type JsonFields, textOf } from "../../text/json/valu
 
 const DOWN = ["partial_outage", "major_outage"];
 
-/** The number of incidents that Statuspage's public API returns. It has no paging fields. */
+/**
+ * The maximum number of incidents that Statuspage's public API returns. The response has no paging fields to
+ * show that more exist.
+ */
 const RECENT_INCIDENTS = 50;
 
 /** Returns a record for each incident that was an outage, and notes about the others. */
@@ -24,9 +27,9 @@ export function statusPageOutages(incidents: readonly JsonFields[]): {
 }
 
 /**
- * Converts an incident to a record of the components that its updates report as down, not merely degraded. If
- * no update names components, all components of the incident count. Returns an empty list for maintenance and
- * notices.
+ * Converts an incident to one record that lists the components that were down, not merely degraded, according
+ * to its updates. If no update names components, all components of the incident count. Returns an empty list
+ * if none was down, as for maintenance and notices.
  */
 function outageOf(incident: JsonFields): JsonFields[] {
   const { impact, components, incident_updates, started_at, created_at, resolved_at } = incident;
@@ -36,8 +39,8 @@ function outageOf(incident: JsonFields): JsonFields[] {
   const down = affected.filter(({ new_status }) => DOWN.includes(textOf(new_status)));
   const isOutage = affected.length > 0 ? down.length > 0 : impact !== "none" && impact !== "maintenance";
   if (!isOutage) return [];
-  // The incident's `components` list has plain names, whereas an update prefixes the name of the group. The
-  // longer name is kept for components that share a plain name.
+  // An update prefixes a component's name with its group, whereas the incident's `components` list does not.
+  // Keep the prefixed name as `full_name`, to distinguish components that share a plain name.
   const byId = new Map(
     itemsOf(components).map((component) => [fieldsOf(component).id ?? component, component]),
   );

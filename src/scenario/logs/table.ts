@@ -16,7 +16,7 @@ export interface LogTableOptions extends LogOptions {
   readonly duration?: string;
   /** The unit of durations and times that are plain numbers, such as `min`. */
   readonly unit?: string;
-  /** True if the caller has no use for causes, so that their column is reported as not read. */
+  /** True if the caller does not use outage causes. The cause column is then reported as not read. */
   readonly withoutCauses?: boolean;
 }
 
@@ -48,13 +48,16 @@ export function isEmptyCell(text: string): boolean {
 
 const SUMMARY = /^((grand |sub-?)?totals?|sum|average|mean|median):?$/i;
 
-/** The number of values from which the kind of a column is detected. */
+/** The number of values that are sampled to detect what a column holds, such as dates or durations. */
 const SAMPLE_SIZE = 50;
 
 export class LogTable {
   readonly names: readonly string[];
   readonly length: number;
-  /** Sentences for the user about how the values were interpreted. Layouts append to this list. */
+  /**
+   * Notes for the user about how the values were interpreted. The code that reads the table appends to this
+   * list.
+   */
   readonly notes: string[] = [];
   readonly #rows: LogRows;
   readonly #isRead: Uint8Array;
@@ -148,7 +151,10 @@ const LISTED_MAX = 8;
 
 /** Matches the names of columns that only number the tickets, which cannot change a result. */
 const TICKET_NUMBER = /^(number|sys_id|(issue|incident|ticket)[ _]?(id|key|number))$/i;
-/** Matches the names of the columns that are most likely to change a result. They are listed first. */
+/**
+ * Matches the names of the columns that are most likely to change a result. The note on unread columns lists
+ * them first if it cannot list all.
+ */
 const RELEVANT =
   /dur|down|outage|impact|sever|prior|type|plan|maint|stat|resol|clos|start|end|time|date|host|node|cause|fail|cens/i;
 

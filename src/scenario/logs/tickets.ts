@@ -55,8 +55,8 @@ export function readTickets(rows: LogRows, options: LogTableOptions, problems: L
   const reading = { table, layout, options, problems };
   const { entries, times } = layout.event.length > 0 ? entriesOfEvents(reading) : entriesOfTickets(reading);
   problems.check();
-  // Skipped rows may have been outages, so an empty log is accepted only if every skipped row had a canceled
-  // status.
+  // Skipped rows may have been outages, so an empty log is accepted only if every skipped row had a status
+  // such as "canceled" or "duplicate".
   if (entries.length === 0)
     return emptyLog(table.omissions(), table.hasSkippedBesides(SKIPPED.cancelled) ? {} : options, problems);
   entries.sort((a, b) => a.start - b.start);
@@ -78,7 +78,9 @@ export function readTickets(rows: LogRows, options: LogTableOptions, problems: L
   };
 }
 
-/** Returns a log without outages. Throws a LogError unless its period is known. */
+/**
+ * Returns a log without outages. Throws a LogError unless both ends of the observation `period` are given.
+ */
 export function emptyLog(
   notes: readonly string[],
   { period }: Pick<LogTableOptions, "period">,

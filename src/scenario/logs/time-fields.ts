@@ -59,7 +59,10 @@ export class TimeField {
   readonly #sources: readonly TimeSource[];
   readonly #start: TimeField | undefined;
 
-  /** For an end time, `start` is the field whose date applies if the end has only a time of day. */
+  /**
+   * When this field reads end times, pass the field of start times as `start`. It supplies the date for an
+   * end that has only a time of day.
+   */
   constructor(table: LogTable, columns: readonly number[], problems: LogProblems, start?: TimeField) {
     this.#table = table;
     this.#start = start;

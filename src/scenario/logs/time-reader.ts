@@ -92,7 +92,7 @@ export class LogTimeReader {
   /**
    * Returns the time in `cell` in seconds since the Unix epoch, or records a problem and returns NaN. For an
    * end time, pass the outage's `start` to resolve the hour that repeats when daylight saving time ends.
-   * `later` is added to the local time, in seconds.
+   * `later` is a number of seconds to add to the local time, for example to move an end to the next day.
    */
   read(cell: TimeCell, start = -Infinity, later = 0): number {
     const parsed = this.#parse(cell);

@@ -128,8 +128,8 @@ function twoDigits(number: string | number): string {
 }
 
 /**
- * The threshold from which a Unix timestamp is read in a unit 1,000 times smaller, such as milliseconds
- * instead of seconds. As seconds, this value is in the year 5138; as milliseconds, it is in 1973.
+ * A Unix timestamp at or above this value is read in a unit 1,000 times smaller, such as milliseconds instead
+ * of seconds. As seconds, this value is in the year 5138; as milliseconds, it is in 1973.
  */
 const SECONDS_BELOW = 1e11;
 

@@ -35,8 +35,8 @@ const badChangeKeys = map({
 });
 
 /**
- * The schema type of a bad change. An explicit `after` is the whole delay until the failure, so it replaces
- * the `dormant` time from field data.
+ * The schema type of a bad change, which is a rollout that delivers a defect. An explicit `after` is the
+ * whole delay until the failure, so it replaces the `dormant` time from field data.
  */
 const badChange: typeof badChangeKeys = {
   ...badChangeKeys,

@@ -165,8 +165,8 @@ function measured(
 ): DefaultTree {
   const noticed = by?.value === "operator" ? "0s" : takes;
   const recovery = { deadAfter: noticed, primaryLostAfter: noticed, fencing: "0s", preparation: "0s" };
-  // Remove the delay in which a self-remediating host asks its peers, because the measured time already
-  // includes it.
+  // Remove the time that a self-fencing host spends asking its peers whether it is healthy, because the
+  // measured time already includes it.
   const peers = fencingPerPeerBatch === undefined ? {} : { fencingPerPeerBatch: "0s" };
   const acting = noticed === takes ? {} : { operator: takes };
   return withSource(
@@ -198,7 +198,10 @@ const rate: Type<number> = {
     bandwidth.read(KUBERNETES_RATE.test(String(node.value)) ? node.withValue(`${node.value}B/s`) : node),
 };
 
-/** Returns the type of an option, which is inferred from its default value unless the option names it. */
+/**
+ * Returns the schema type of a product option. Unless the option declares its type, the type is inferred from
+ * its default value.
+ */
 function typeOf({ type, words, usualUnit, otherwise: { value: example } }: Option): Type<unknown> {
   if (words !== undefined) return word(...words);
   if (type !== undefined) return { time, amount: podAmount, rate }[type];

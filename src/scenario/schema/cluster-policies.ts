@@ -30,7 +30,7 @@ interface PolicySettings {
   readonly proactive: string;
 }
 
-/** The bandwidth of 10 Gb/s, in bytes per second. A network below it counts as slow. */
+/** The bandwidth below which a migration network counts as slow: 10 Gb/s, in bytes per second. */
 const SLOW_NETWORK_LIMIT = 1.25e9;
 
 /**

@@ -42,7 +42,10 @@ const rechargeFactor: Type<number> = {
   },
 };
 
-/** The schema type of the key `shutsDown`: a flag, or `always` for a timer that is never canceled. */
+/**
+ * The schema type of the key `shutsDown`, which makes hosts shut down their instances gracefully before the
+ * ride-through time ends. It is a boolean, or `always` to shut down even if the supply has returned.
+ */
 const shutdown: Type<boolean | "always"> = {
   words: "true, false or always",
   schema: { anyOf: [flag.schema, { enum: ["always"] }] },

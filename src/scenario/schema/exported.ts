@@ -8,11 +8,11 @@ import { isMap, type KeyPath, mapValues, type RawMap } from "../paths.ts";
 import type { Type } from "./type.ts";
 
 /**
- * The kinds of totals. `placeholders` stand for VMs that a disaster would start, and `replicas` are their
- * disks. `agents` are vCLS agents and witnesses, `copies` is the space of vSAN's redundancy, and `reduced` is
- * what was cut from running VMs to fit them on a simulated host. `largest` and `widest` are the single
- * running VMs with the most memory and the most vCPUs. `limited` are the VMs that some of the hosts cannot
- * run.
+ * The kinds of totals. `placeholders` stand for VMs that disaster recovery would start, and `replicas` are
+ * their disks. `agents` are vCLS agents and witnesses. `copies` is the disk space that vSAN uses for
+ * redundancy. `reduced` is the resources cut from running VMs to fit them on a simulated host. `largest` is
+ * the running VM with the most memory, and `widest` is the running VM with the most vCPUs. `limited` are the
+ * VMs that some hosts cannot run.
  */
 const KINDS = [
   "running",
@@ -36,7 +36,7 @@ export interface ExportedTotal {
   readonly cpu?: number;
   readonly memory?: number;
   readonly disk?: number;
-  /** The part of `disk` that is on arrays. */
+  /** The portion of `disk` that is stored on storage arrays, in bytes. */
   readonly onArrays?: number;
   /** The number of VMs whose disk size is missing from the exports. */
   readonly unknownDisks?: number;
@@ -49,7 +49,7 @@ export interface ExportedTotal {
    * `in` key.
    */
   readonly groups?: Readonly<Record<string, readonly string[]>>;
-  /** False if a design excludes these VMs. */
+  /** False if these VMs will not be migrated, so that sizing leaves them out. */
   readonly keep?: boolean;
 }
 

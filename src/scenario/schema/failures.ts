@@ -69,7 +69,8 @@ export interface FailureSpec extends EffectSpec {
   readonly aged?: Distribution;
   readonly renewed?: string;
   /**
-   * The probability that the component fails each time its power returns, and the delay until that failure.
+   * The probability that the component fails each time it starts, as after power returns, and the delay until
+   * that failure.
    */
   readonly atStart?: Chance & { readonly isAfterDiskTimeout?: true };
   readonly trigger?: Chance & {
@@ -187,7 +188,8 @@ const { warning: _warning, ...instanceSettings } = settings;
 const { effect: _effect, ...serviceSettings } = instanceSettings;
 
 /**
- * The schemas for failures of instances, which have no `warning`, and of services, which have no `effect`.
+ * The schema types of instance and service failure modes. Neither accepts the key `warning`, and a service's
+ * failure mode does not accept `effect` either.
  */
 const SOFTWARE_FAILURE_MAPS = {
   instance: map(instanceSettings, { repair: "4h" }) as typeof failureMap,

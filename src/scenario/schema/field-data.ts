@@ -81,8 +81,9 @@ function failuresFrom(node: ConfigNode, source: unknown, kind: string): ConfigNo
   const [, multiplier, name = source] = /^([\d.]+\s*x)(?:\s+(.+))?$/.exec(String(source)) ?? [];
   const times = parseMultiplier(multiplier);
   const isDefault = times !== undefined && name === source;
-  // No field data set covers failed starts, so the default failed-start mode is kept. Only a data set for
-  // hosts replaces it.
+  // Choose the default failure modes to keep alongside the data set. Domains and services keep only their
+  // failed-start mode, which data sets do not cover. Instances keep all their other modes, and hosts keep
+  // none.
   const { [NO_START]: noStart, ...others } = (node.defaults ?? {}) as DefaultTree;
   const kept = kind === "instance" ? others : { ...(kind !== "host" && noStart && { [NO_START]: noStart }) };
   const from = isDefault

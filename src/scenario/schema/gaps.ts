@@ -20,7 +20,10 @@ export interface ImportGap {
    * group or cluster, or to the top level if none is listed. `*` stands for any name.
    */
   readonly key?: string;
-  /** The dotted paths that close the gap once all are set. `|` separates alternatives. */
+  /**
+   * The dotted paths of scenario keys that close the gap once all of them are set. Within an entry, `|`
+   * separates alternative paths.
+   */
   readonly settings?: readonly string[];
   /**
    * The names of the affected objects in the exports, if they differ from the names in `services`, `groups`
@@ -32,8 +35,8 @@ export interface ImportGap {
   readonly groups?: readonly string[];
   readonly clusters?: readonly string[];
   /**
-   * The services that may be called although the import recorded no call to them. The gap closes once the
-   * scenario has a call to each.
+   * Services that the import found no call to, but that may still be called. The gap closes once the scenario
+   * has a call to each.
    */
   readonly callees?: readonly string[];
 }

@@ -102,7 +102,10 @@ export const EVICTIONS = ["migrate", "migrate-if-possible", "restart"] as const;
 const isShare = (written: unknown): boolean => isMap(written) || String(written).includes("%");
 const shareOrSize = either(percentage, size, isShare);
 
-/** An amount of memory, in bytes or as a fraction of the instance's memory. */
+/**
+ * The schema type of a working set, which is written as a size or as a percentage of the instance's memory.
+ * The parsed value is in bytes, or is a fraction if `isShare` is true.
+ */
 const workingSet: Type<{ readonly isShare: boolean; readonly value: number }> = {
   ...shareOrSize,
   read: (node) => ({ isShare: isShare(node.value), value: shareOrSize.read(node) }),

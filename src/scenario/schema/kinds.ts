@@ -28,8 +28,8 @@ export interface Kind {
    */
   readonly lasts?: SourcedDefault;
   /**
-   * The default time to refill the reserve that bridges an outage (such as a battery), as a multiple of the
-   * time for which the reserve was drained. If absent, `defaultRechargeFactor` supplies the value.
+   * The default recharge time of a reserve such as a battery, as a multiple of the ride-through time that was
+   * used up. If absent, `defaultRechargeFactor` supplies the value.
    */
   readonly recharge?: SourcedDefault;
   /**

@@ -12,8 +12,8 @@ import { isMap, mapValues, type RawMap, valueAt } from "../paths.ts";
 const NAME = "management-plane";
 
 /**
- * Returns whether `service` has the name of a management plane. Users and imports write this name to override
- * the built-in service, so the name itself carries the meaning.
+ * Returns whether `service` is named `management-plane` or `*-management-plane`. The name alone identifies a
+ * management plane, because users and imports use it to override the built-in service.
  */
 export function isManagementPlaneName(service: string): boolean {
   return service === NAME || service.endsWith(`-${NAME}`);

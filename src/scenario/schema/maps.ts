@@ -45,9 +45,9 @@ export function map<S extends Settings>(settings: S, besides?: Type<unknown>["be
 }
 
 /**
- * Returns `key` if the user wrote it in the map `node`, and otherwise its deprecated spelling `formerly`, if
- * it has one. A default value thus keeps the path under which released versions of `quorate explain` list it.
- * Reports an error if both spellings are set.
+ * Returns the spelling under which to read `key` from the map `node`. The deprecated spelling `formerly`, if
+ * any, is used unless the user wrote `key`, so that `quorate explain` lists a default under the same path as
+ * in released versions. Reports an error if both spellings are set.
  */
 function spellingOf(node: ConfigNode, key: string, formerly: string | undefined): string {
   if (formerly === undefined) return key;

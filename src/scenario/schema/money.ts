@@ -51,7 +51,10 @@ export function money(kind: MoneyKind = "any"): Type<Money> {
   };
 }
 
-/** Returns the currency of the first valid amount in a scenario, which all other amounts must use too. */
+/**
+ * Returns the currency of the first amount under a `cost` or `downtime` key of the scenario `written`. All
+ * other amounts must use the same currency.
+ */
 function currencyIn(written: unknown, isAmount = false): string | undefined {
   if (isAmount && typeof written === "string") return /\d\s*[kM]?([A-Z]{3})\b/.exec(written)?.[1];
   for (const [key, inner] of Object.entries(typeof written === "object" ? (written ?? {}) : {})) {

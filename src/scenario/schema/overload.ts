@@ -6,10 +6,10 @@ import { percentage, quantity } from "./quantities.ts";
 import { time } from "./time.ts";
 import { setting, type Type, type ValueOf, word } from "./type.ts";
 
-/** The type of `activeMemory`, the share of its memory that a guest keeps using. */
+/** The schema type of `activeMemory`, the fraction of a guest's memory that is in active use. */
 export const activeMemory: Type<number> = quantity("percentage", { isPositive: true, most: 1 });
 
-/** The default of `activeMemory`, the share of its memory that a guest keeps using. */
+/** The default value of `activeMemory`, the fraction of a guest's memory that is in active use. */
 export const ACTIVE_MEMORY: SourcedDefault = assumed(
   "60%",
   "a guest's free memory and cold file cache can be reclaimed without harm; no published figure found",

@@ -370,7 +370,7 @@ export const POLICY_SETTINGS: PolicySettings = {
   },
 };
 
-/** For each policy, the schema that parses and validates its map of keys in a scenario. */
+/** For each policy, the schema type that parses and validates its parameters. */
 export const POLICY_TYPES = mapValues(POLICY_SETTINGS, (settings) => map(settings)) as unknown as {
   readonly [P in keyof EnginePolicies]: Type<EnginePolicies[P]>;
 };

@@ -24,7 +24,7 @@ type QuorumTimings = Omit<ModelQuorum, "name" | "members" | "isStacked" | "hangs
 
 /**
  * The election and recovery parameters of a quorum. The kind of quorum, such as etcd or Galera, supplies the
- * values, and `QUORUM_KEYS` override some of them.
+ * values, and the service keys in `QUORUM_KEYS` can override some of them.
  */
 export const QUORUM_SETTINGS = {
   electionTimeout: setting(
@@ -141,7 +141,10 @@ const EXTERNAL_FAILOVER = sourced(
   "API servers ping etcd after 30 s and wait 10 s (k8s.io/apiserver, storagebackend/factory/etcd3.go); recorded: 38 to 39 s",
 );
 
-/** The limits that etcd enforces at startup (Config.Validate in server/embed/config.go). */
+/**
+ * The limits that etcd enforces on the election timeout at startup: at least 5 heartbeat intervals, and at
+ * most 50 seconds (Config.Validate in server/embed/config.go).
+ */
 const ETCD_HEARTBEATS_MIN = 5;
 const ETCD_TIMEOUT_MAX = 50;
 
@@ -180,7 +183,7 @@ export const QUORUM_KEYS = {
   ),
 };
 
-/** Maps the keys of a service to the timings that they set. */
+/** Maps each quorum timing key of a service to the parameter in `QUORUM_SETTINGS` that it overrides. */
 const TIMING_OF_KEY = {
   "election-timeout": "electionTimeout",
   "heartbeat-interval": "heartbeat",
@@ -277,8 +280,8 @@ function overridesOf(node: ConfigNode, name: string, values: Values<typeof QUORU
 }
 
 /**
- * Reports an error if the election timeout and heartbeat interval of the quorum `name` are a combination with
- * which it could not run.
+ * Reports an error if the quorum `name` could not run with its combination of election timeout and heartbeat
+ * interval.
  */
 function checkTimings(
   node: ConfigNode,

@@ -58,8 +58,8 @@ function scaleDurations(value: DefaultValue, times: number): DefaultValue {
 }
 
 /**
- * Multiplies the hazard behind an annualized failure rate by `times`. Three times 8% gives 22.1% and not 24%,
- * because some components fail more than once.
+ * Multiplies the hazard rate that corresponds to an annualized failure rate by `times`. Tripling 8% gives
+ * 22.1% and not 24%, because some components fail more than once.
  */
 function scaleAfr(value: DefaultValue, times: number): DefaultValue {
   if (Array.isArray(value)) return value.map((item) => scaleAfr(item, times));

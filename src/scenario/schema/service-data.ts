@@ -83,8 +83,8 @@ export const DATA_KEYS = {
 };
 
 /**
- * Returns the service's `node` with the defaults for replication, failover and backups added. Reports keys
- * that are set without the `primary` or failover `needs` that they require.
+ * Returns the service's `node` with the defaults for replication, failover and backups added. Reports an
+ * error for each key that requires `primary` or `failover.needs` if that setting is missing.
  */
 export function withDataDefaults(node: ConfigNode): ConfigNode {
   const written = isMap(node.written) ? node.written : {};

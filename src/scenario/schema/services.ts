@@ -61,8 +61,8 @@ export interface ServiceSpec extends Omit<ValueOf<typeof keys>, "quorum"> {
 export const service: Type<ServiceSpec> = {
   ...keys,
   read: (node) => {
-    // Suggest a map for a single value from the whole `service` type. `keys` alone would also suggest keys
-    // that are valid only with a quorum.
+    // If the user wrote a single value instead of a map, check the suggested fix against the whole `service`
+    // type. Checking against `keys` alone would also suggest keys that are valid only with a quorum.
     rejectSingleValue(node, service);
     const values = keys.read(withDataDefaults(node));
     if (node.at("quorum").isAbsent)

@@ -253,8 +253,9 @@ function votingOf(node: ConfigNode, store: PlatformDatastore, values: StoreValue
   const { preferred, monitors, adaptiveQuorum, apart, minSize } = values;
   const witness = typeof values.witness === "object" ? values.witness : undefined;
   const isStretched = witness !== undefined && apart !== "host";
-  // A datastore is stretched if it has a witness and keeps its copies apart by more than the host. Its votes
-  // also move on two hosts with a witness, where vSAN treats each host as a site.
+  // A datastore is stretched if it has a witness and keeps its copies in separate failure domains, not just
+  // on separate hosts. Adaptive quorum, which reassigns votes after the loss of a site, also applies to two
+  // vSAN hosts with a witness, because vSAN treats each host as a site.
   const movesVotes = isStretched || (witness !== undefined && store.stretch?.ownerHasMajority === true);
   for (const key of ["preferred", "adaptiveQuorum"] as const)
     if (values[key] !== undefined && !(key === "preferred" ? isStretched : movesVotes))

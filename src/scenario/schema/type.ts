@@ -35,8 +35,8 @@ export interface Type<T> extends Reader<T> {
    */
   readonly each?: Type<unknown>;
   /**
-   * Example values for the required keys of this type. When an error message suggests a YAML map with some
-   * other key, it includes these too, so that the suggestion is valid.
+   * Example values for the required keys of this type. They are added to any map that an error message
+   * suggests, so that the suggestion is valid.
    */
   readonly besides?: Readonly<Record<string, string>>;
 }

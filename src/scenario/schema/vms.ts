@@ -11,8 +11,9 @@ export interface ListedVm {
   readonly folder?: string;
   readonly tags?: readonly string[];
   /**
-   * `cpu`, `memory` and `disk` give the size of a VMware appliance. A translation that removes the appliance
-   * uses them to correct the mean size of its group.
+   * `cpu`, `memory` and `disk` give the size of a VMware appliance. When `translate` moves the scenario to
+   * another platform and removes the appliance, it uses them to correct the mean size of the appliance's
+   * group.
    */
   readonly cpu?: number;
   readonly memory?: string;

@@ -12,8 +12,8 @@ import { type ListedVm, parseListedVm } from "../schema/vms.ts";
 import { choiceName, entriesIn, type TranslationDraft } from "./draft.ts";
 
 /**
- * Removes the VMware appliances from the vSphere clusters among `moved`, which are the clusters that change
- * platform. An appliance stays if another cluster runs on it.
+ * Removes the VMware appliances from each vSphere cluster in `moved`, the list of clusters that change
+ * platform. An appliance stays if it serves as a host of a nested cluster.
  */
 export function removeVmwareAppliances(draft: TranslationDraft, moved: readonly [string, RawMap][]): void {
   const listed = asMap(draft.scenario.vms);

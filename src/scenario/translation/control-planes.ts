@@ -1,4 +1,4 @@
-/** Replaces the control plane of the old platform with that of the target. */
+/** Replaces the source platform's control plane with the target platform's control plane. */
 
 import { PLATFORMS } from "../../catalog/platforms/index.ts";
 import { CONTROLLER_HOSTS } from "../../catalog/production.ts";
@@ -11,8 +11,8 @@ import { choiceName, choiceSettings, entriesIn, type TranslationDraft } from "./
 const PLANE = "management-plane";
 
 /**
- * Removes the old controllers and management services of the `moved` clusters, and adds those of the target
- * platform.
+ * Replaces the controller hosts and management services of the clusters that change platform (`moved`) with
+ * the target platform's equivalents.
  */
 export function replaceControlPlanes(draft: TranslationDraft, moved: readonly [string, RawMap][]): void {
   const { scenario, target } = draft;
@@ -74,7 +74,10 @@ export function replaceControlPlanes(draft: TranslationDraft, moved: readonly [s
   draft.note("translated", `The control plane becomes that of ${draft.setup.title}.`);
 }
 
-/** Returns the domain that holds the witness of the cluster's storage, if one does. */
+/**
+ * Returns the failure domain that holds the witness of the cluster's storage, or undefined if there is no
+ * such domain.
+ */
 function witnessSiteOf({ storage }: RawMap, { domains }: RawMap): string | undefined {
   const { witness } = choiceSettings(storage);
   const known = [...Object.keys(asMap(domains)), ...listedHostNames(asMap(domains))];
@@ -100,8 +103,8 @@ function hasSeveralSites(scenario: RawMap): boolean {
 
 /**
  * Returns the `in`, `needs` and `failures` keys for the controller hosts, copied from the host `groups` so
- * that the controllers are spread over the same locations. With a `witness` site and several locations, one
- * controller is placed at the witness.
+ * that the controllers share their locations. With a `witness` site and several locations, it returns only
+ * `in`, with one controller each in the first location, the last location and the witness site.
  */
 function locationLike(groups: readonly [string, RawMap][], scenario: RawMap, witness?: string): RawMap {
   const [[key, first] = ["", {} as RawMap]] = groups;
@@ -126,8 +129,8 @@ function locationLike(groups: readonly [string, RawMap][], scenario: RawMap, wit
   const chosen =
     places.length === 0 ? [] : [0, (places.length - 1) >> 1, places.length - 1].map((i) => places[i]);
   const counts = chosen.map((place) => [place, chosen.filter((each) => each === place).length]);
-  // Omit dependencies on the first group's per-host domains, such as power supplies, because they do not
-  // serve the controllers.
+  // Omit dependencies on the first host group's per-host domains, such as its power supplies, because those
+  // domains do not serve the controllers.
   const parts = Object.keys(domains).filter(
     (name) => String(asMap(domains[name]).per).replace(/.*\//, "") === key,
   );

@@ -19,7 +19,10 @@ export class TranslationDraft {
   readonly target: Platform;
   readonly setup: ProductionSetup;
   readonly notes: TranslationNote[] = [];
-  /** The new name of each group, instance or service whose name changes, or null if it is gone. */
+  /**
+   * Maps the old name of each renamed cluster, group, instance or service to its new name, or to null if it
+   * was removed.
+   */
   readonly renamed = new Map<string, string | null>();
   readonly leftVms: ListedVm[] = [];
 
@@ -54,7 +57,10 @@ export class TranslationDraft {
   }
 }
 
-/** Returns the entries under `key`, after turning each short form, such as `esx: 4`, into a map in place. */
+/**
+ * Returns the named entries of `owner[key]` that are maps. It first expands each bare count in place, so that
+ * `esx: 4` becomes `esx: {count: 4}`.
+ */
 export function entriesIn(owner: RawMap, key: string): [string, RawMap][] {
   const entries = asMap(owner[key]);
   for (const [name, count] of Object.entries(entries))

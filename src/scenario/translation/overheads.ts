@@ -8,8 +8,8 @@ import { choiceName, entriesIn, type TranslationDraft } from "./draft.ts";
 const GIB = 2 ** 30;
 
 /**
- * Sets `reserved` on the hosts of each cluster on the target platform, keeping any amount that the scenario
- * already sets. `compact` names the clusters that have no dedicated controllers.
+ * Sets `reserved` on the hosts of each cluster that uses the target platform, keeping any amount that the
+ * scenario already sets. `compact` names the clusters whose dedicated controller hosts the variant removed.
  */
 export function reserveOverheads(draft: TranslationDraft, compact: readonly string[]): void {
   const { target, setup } = draft;
@@ -45,8 +45,8 @@ export function reserveOverheads(draft: TranslationDraft, compact: readonly stri
     for (const [key, group] of entriesIn(cluster, "instances").filter(
       ([, { cpu }]) => mostCores > 0 && Number(cpu) > mostCores,
     )) {
-      // A real VM can use every hardware thread, but a simulated one cannot exceed its host's cores. A VM
-      // with up to twice that many vCPUs is therefore reduced to fit.
+      // A real VM can use every hardware thread, but a simulated VM cannot have more vCPUs than its host has
+      // unreserved cores. Shrink a VM to fit if it has at most twice that many vCPUs.
       if (Number(group.cpu) > 2 * mostCores) continue;
       const nodes = entriesIn(draft.scenario, "clusters")
         .flatMap(([, other]) => entriesIn(other, "hosts"))

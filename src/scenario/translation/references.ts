@@ -19,8 +19,8 @@ export function updateReferences(draft: TranslationDraft): void {
     const to = renamed.get(name);
     return to !== undefined ? to : leftVms.some(selects) && !vms.some(selects) ? null : name;
   };
-  // The first pass applies the renames, which must happen only once. Each later pass removes references to
-  // the services and quorums that the previous pass removed.
+  // The first pass applies the renames, which must happen only once. If a pass deletes services or quorums,
+  // the next pass removes the references to them.
   for (let rename = renameVm; ; ) {
     const gone: string[] = [];
     for (const [name, service] of entriesIn(scenario, "services")) {

@@ -9,8 +9,8 @@ import { choiceName, choiceSettings, entriesIn, type TranslationDraft } from "./
 const DISTRIBUTED = ["vsan", "ceph", "longhorn", "aos"];
 
 /**
- * The cluster keys that apply only to the old platform and are dropped. Each maps to the start of the note
- * that reports this, such as "Resource pools are".
+ * The cluster keys that the translation drops, because they apply only to the source platform. Each key maps
+ * to the opening words of the note for the user, such as "Resource pools are" (dropped).
  */
 const LOST = {
   pools: "Resource pools are",
@@ -91,15 +91,16 @@ function translateGroup(draft: TranslationDraft, group: RawMap, source?: Platfor
   for (const key of ["reserved", "pool", "in"]) delete group[key];
   if (affinity.length > 0) group.in = affinity;
   if (group.storage !== undefined) group.storage = storageFor(draft, group.storage);
-  // Drop `RerunOnFailure` where the target does not need it. Such a platform starts a VM again after a drain
-  // anyway, as it does after a failure.
+  // Drop `RerunOnFailure` if the target platform does not need it, because that platform restarts a VM after
+  // a drain anyway, as it does after a failure.
   if (group.runStrategy === "RerunOnFailure" && !draft.target.manualGroupRecovery) delete group.runStrategy;
   if (group.recovery !== undefined) group.recovery = withoutHa(group.recovery, source, draft.target);
 }
 
 /**
- * Translates a `recovery` setting that does not use HA to the target platform. A recovered host starts its
- * VMs automatically only if it does so on the source platform, whatever the target's default.
+ * Translates a `recovery` setting without HA to the target platform. Whether a recovered host starts its VMs
+ * automatically (`autostart`) follows the scenario or the source platform's default, not the target's
+ * default.
  */
 function withoutHa(recovery: unknown, source: Platform | undefined, target: Platform): unknown {
   const name = choiceName(recovery);
@@ -110,7 +111,7 @@ function withoutHa(recovery: unknown, source: Platform | undefined, target: Plat
 
 /**
  * Translates a `storage` setting to the target platform. Arrays and local disks are unchanged. A distributed
- * datastore becomes the target's own, and keeps its failure domains and its witness.
+ * datastore, such as vSAN, becomes the target's equivalent, with the same failure domains and witness.
  */
 function storageFor(draft: TranslationDraft, written: unknown): unknown {
   const { target, setup, scenario } = draft;

@@ -57,8 +57,8 @@ export function withTranslation(
 }
 
 /**
- * Returns a hint to use `translate` for an error at `path`, if `changes` switch the cluster's platform and
- * the invalid setting was inherited from `base`. Returns undefined otherwise.
+ * Returns a hint that suggests `translate`, or undefined if the hint does not apply. It applies if `changes`
+ * switch a cluster's platform and the invalid setting at `path` was inherited from `base`.
  */
 export function translationHint(base: RawMap, changes: Readonly<RawMap>, path: KeyPath): string | undefined {
   const key = [...path.slice(0, 2), "platform"];

@@ -1,6 +1,6 @@
 /**
- * Samples the factors by which assumed values may be wrong, from the same distributions as for an `{unknown:
- * ...}` range.
+ * Samples the factors by which assumed values may be wrong. It uses the same distributions as an uncertain
+ * parameter (`{unknown: ...}`).
  */
 
 import { SITE_FACTORS } from "../../catalog/plausible-ranges.ts";
@@ -36,8 +36,9 @@ export const sampledErrors: ErrorSampler = ({ assumption, errorFactor, isRate })
 };
 
 /**
- * Samples the errors of an assumed value, each multiplied by a lognormal site factor. All rates share one
- * site factor, and all times share another. A calibrated value gets no site factor.
+ * Samples the errors of an assumed value and multiplies them by a lognormal site factor, an error common to
+ * the whole site. All rates and probabilities share one site factor, and all durations share another. A
+ * calibrated value gets no site factor.
  */
 export const sampledSiteErrors: ErrorSampler = (value) => {
   if (value.isCalibrated) return sampledErrors(value);

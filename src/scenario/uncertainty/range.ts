@@ -19,7 +19,7 @@ export interface UncertainRange {
   /** The unit as written after the number, or an empty string if there is none. */
   readonly unit: string;
   /**
-   * The quantile function: returns the value, in `unit`, that the parameter is below with probability
+   * The quantile function. It returns the value, in `unit`, below which the parameter lies with probability
    * `level`.
    */
   readonly at: (level: number) => number;
@@ -61,8 +61,8 @@ export function parseRange(written: unknown, path: KeyPath): UncertainRange {
 }
 
 /**
- * Returns the quantile function of the factor by which a value is wrong, if that factor lies between
- * 1 / `errorFactor` and `errorFactor` with 90% probability.
+ * Returns the quantile function of an assumed value's multiplicative error. The error lies between 1 /
+ * `errorFactor` and `errorFactor` with 90% probability.
  */
 export function errorQuantiles(errorFactor: number, isRate: boolean): (level: number) => number {
   return (isRate ? gamma : lognormal)(1 / errorFactor, errorFactor);

@@ -22,8 +22,8 @@ export type QuantileChooser = (input: string) => number;
 const AS_KEY = /^unknown\s+(.*\.\..*)$/;
 
 /**
- * The scenario keys whose children are user-chosen names. Elsewhere, the key `unknown` marks an uncertain
- * parameter, as in `{unknown: 5y..20y}`. Under these keys, it can be an ordinary name.
+ * The scenario keys whose children are user-chosen names, so `unknown` can be an ordinary name under them.
+ * Elsewhere, the key `unknown` marks an uncertain parameter, as in `{unknown: 5y..20y}`.
  */
 const BY_NAME = ["failures", "domains", "hosts", "instances", "people", "services", "quorum", "in", "cost"];
 
@@ -42,8 +42,8 @@ export function substituteRanges(written: RawMap, source: Source, levelOf: Quant
         throw new InvalidValueError(
           "this setting cannot be uncertain; specify one value, or try several with quorate sweep",
         );
-      // Identify the parameter by its position in the file, so that a range that a YAML alias repeats counts
-      // as one parameter.
+      // Identify the parameter by its position in the file, so that all YAML aliases of one range count as a
+      // single parameter.
       const { file, line, column } = locate(source, { path: place, message: "" });
       const spot = `${file}:${line}:${column} ${text}`;
       const input = inputs.get(spot) ?? pathText(name);

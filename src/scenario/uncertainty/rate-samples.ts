@@ -54,9 +54,9 @@ export function sampledLifetimes(
 }
 
 /**
- * Finds which uncertain parameter scales each failure process's lifetime. It compiles the scenario with a
- * different quantile for each parameter, and compares the result with the median model. Returns undefined if
- * the parameters change anything else or a match is ambiguous.
+ * Finds the uncertain parameter that scales each failure process's lifetime. It compiles the scenario with
+ * each parameter at a different quantile, and compares that model with one compiled at the medians. Returns
+ * undefined if anything but the lifetimes differs, or if a match is ambiguous.
  */
 function lawsOf(written: WrittenScenario): (LifetimeLaw | undefined)[] | undefined {
   const resolved = readScenario(written);
@@ -67,8 +67,8 @@ function lawsOf(written: WrittenScenario): (LifetimeLaw | undefined)[] | undefin
   const [middle, other] = [resolved, readScenario(written, { levelOf })].map(compileAtChosenValues);
   const restOf = (model: Model): string =>
     JSON.stringify(model, (key, value) => (key === "lifetime" && value.kind === EXPONENTIAL ? 0 : value));
-  // Give up if clusters may share a team, because the team's load depends on the rates and decides which
-  // clusters are sampled together.
+  // Give up if clusters may share a team of responders. The team's load depends on the failure rates, and it
+  // determines which clusters are sampled together.
   if ((middle.clusters.length > 1 && middle.crews.length > 0) || restOf(middle) !== restOf(other))
     return undefined;
   const probed = candidates.map((law) => law.at(levelOf(law.input)));

@@ -5,8 +5,9 @@ import { isRateKey } from "../schema/rate-multiplier.ts";
 import type { WrittenRange } from "./ranges.ts";
 
 /**
- * Removes the plausible range from each built-in rate in `values` that is scaled by one of the scenario's
- * uncertain parameters (`ranges`). The confidence intervals already cover the uncertainty of those rates.
+ * Removes the plausible range from each built-in rate in `values` if one of the scenario's uncertain
+ * parameters (`ranges`) scales that rate. The confidence intervals already cover the uncertainty of such a
+ * rate.
  */
 export function withoutReplacedRanges(
   values: readonly ExplainedValue[],

@@ -3,15 +3,15 @@ import { exp, log } from "../numerics/elementary.ts";
 import { normalQuantile } from "../numerics/special-functions.ts";
 
 /**
- * The expected count of the rarer outcome at or above which the Cornish-Fisher expansion is used instead of
- * exact inversion.
+ * If the rarer outcome (success or failure) is expected at least this many times, the count is drawn by the
+ * Cornish-Fisher expansion instead of by exact inversion.
  */
 const EXPANSION_FROM = 12;
 
 /**
- * Draws the number of successes in `trials` trials with probability `chance`, as the quantile at the variate
- * `uniform` in (0, 1). Large counts use the normal approximation with corrections for skewness and rounding,
- * whose cumulative probabilities are within 0.002 of the exact ones.
+ * Draws the number of successes in `trials` trials with success probability `chance`, by evaluating the
+ * quantile function at the random number `uniform` in (0, 1). Large counts use the normal approximation,
+ * corrected for skewness and rounding, which keeps cumulative probabilities within 0.002 of the exact values.
  */
 export function drawBinomial(trials: number, chance: number, uniform: number): number {
   const isMirrored = chance > 0.5;

@@ -13,7 +13,8 @@ export interface CensoringTimes {
 }
 
 /**
- * Returns the distribution of censoring times. A failure that ties with a censoring time counts as earlier.
+ * Estimates the distribution of censoring times. If a failure and a censoring have the same time, the failure
+ * counts as the earlier event.
  */
 export function censoringTimes({ ended, censored }: Lifetimes): CensoringTimes {
   const times: number[] = [];
@@ -35,8 +36,8 @@ export function censoringTimes({ ended, censored }: Lifetimes): CensoringTimes {
 }
 
 /**
- * Draws a censoring time that is not before `after`, from the variate `uniform` in (0, 1). Returns Infinity
- * for no censoring, which is possible if the longest observation was a failure.
+ * Draws a censoring time of at least `after`, using the random number `uniform` in (0, 1). Returns Infinity
+ * if the lifetime is never censored, which is possible if the longest observation was a failure.
  */
 export function drawCensoring({ times, later }: CensoringTimes, after: number, uniform: number): number {
   const first = prefixLength(times, (time) => time < after);

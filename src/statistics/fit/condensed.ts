@@ -21,8 +21,8 @@ interface Nodes {
 const BINS_PER_SCALE = 8;
 
 /**
- * With fewer failures than this, the confidence region includes distributions that are much narrower than the
- * fitted one, so the bins shrink in proportion.
+ * With fewer failures than this, the bin width shrinks in proportion to the number of failures. The
+ * confidence region then includes distributions much narrower than the fitted one, which need finer bins.
  */
 const FEW_FAILURES = 20;
 
@@ -38,8 +38,9 @@ export function condensedLikelihood(family: Family, data: Lifetimes, estimate: P
 }
 
 /**
- * Divides the ascending `values` into bins of at most `width`, and replaces each bin with one or two nodes
- * with the same count, mean, variance and skewness. A bin with at most two distinct values is kept exactly.
+ * Divides the ascending `values` into bins no wider than `width`. Each bin is replaced by one or two nodes
+ * that preserve its count, mean, variance and skewness. A bin with at most two distinct values is represented
+ * exactly.
  */
 function condense(values: Float64Array, width: number): Nodes {
   const nodes: number[] = [];

@@ -33,8 +33,9 @@ export interface Family {
    */
   logDensity(logTimes: Float64Array, point: Point): Float64Array;
   /**
-   * Returns the maximum likelihood estimate, or undefined if none is found. `start` is an optional nearby
-   * point. The caller must ensure that the likelihood is bounded; see `isBounded` in fit.ts.
+   * Returns the maximum likelihood estimate, or undefined if none is found. `start` is an optional initial
+   * guess near the maximum. The caller must ensure that the likelihood is bounded; see `hasBoundedLikelihood`
+   * in fit.ts.
    */
   maximize(data: Lifetimes, start?: Point): Point | undefined;
   /** Returns log P(T > t) for each time t, given the logarithms of the times. */

@@ -117,7 +117,10 @@ export function fitFamily(
   };
 }
 
-/** Returns the interval of the mean at another `confidence` level, for a distribution fitted to `data`. */
+/**
+ * Recomputes the confidence interval of a fit's mean at the given `confidence` level. `data` must be the
+ * sample that was fitted.
+ */
 export function fittedMeanInterval({ family, point }: Fit, data: Lifetimes, confidence: number): Interval {
   return intervalsAround(family, data, point, confidence).mean();
 }

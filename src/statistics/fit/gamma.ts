@@ -14,8 +14,8 @@ const PRECISION = 1e-13;
  */
 const FINITE_DIFFERENCE_STEP = 1e-4;
 /**
- * The limit on the absolute log shape. Beyond it the gamma functions lose precision, and no real lifetimes
- * have such shapes.
+ * The largest supported absolute value of log(shape). Beyond it, the gamma functions lose precision, and real
+ * lifetimes never have such shapes.
  */
 const LOG_SHAPE_MAX = Math.log(1e5);
 

@@ -66,8 +66,8 @@ export function goodnessOfFit(
 type BootstrapStatistic = (simulation: number) => number | undefined;
 
 /**
- * Returns a bootstrap that draws each sample as a life table of failure counts per interval. All samples
- * share one random stream, because reseeding is slow.
+ * Returns a function that computes the statistic of one bootstrap sample, which it draws as failure counts
+ * per time interval (a life table). All samples share one random stream, because reseeding is slow.
  */
 function groupedBootstrap(
   data: Lifetimes,
@@ -103,7 +103,8 @@ export function ungroupedBootstrap(
 }
 
 /**
- * The lower clamp on simulated lifetimes, because extreme shapes draw values that underflow to 0 or overflow.
+ * Simulated lifetimes are clamped between `LIFETIME_MIN` and `LIFETIME_MAX`, because extreme shapes produce
+ * values that underflow to 0 or overflow.
  */
 const LIFETIME_MIN = 1e-300;
 const LIFETIME_MAX = 1e300;

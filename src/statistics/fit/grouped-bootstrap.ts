@@ -1,7 +1,7 @@
 /**
- * A parametric bootstrap of the Anderson-Darling statistic on grouped data. A sample is a life table: the
- * number at risk and the number of failures in each interval of a grid. Its cost therefore does not depend on
- * the number of lifetimes.
+ * A parametric bootstrap of the Anderson-Darling statistic on grouped data. Each bootstrap sample is a life
+ * table: the number at risk and the number of failures in each interval of a time grid. The cost of a sample
+ * therefore does not depend on the number of lifetimes.
  */
 import { exp } from "../numerics/elementary.ts";
 import { tailIntegral } from "./anderson-darling.ts";
@@ -16,7 +16,9 @@ import { type TimeGrid, timeGrid } from "./time-grid.ts";
 const PRECISION = 0.01;
 const STEPS_MAX = 30;
 const HALVINGS_MAX = 20;
-/** The largest cumulative hazard of a refitted distribution, which keeps its survival probability above 0. */
+/**
+ * The upper limit on the cumulative hazard during a refit. The limit keeps the survival probability above 0.
+ */
 const HAZARD_MAX = 200;
 
 export class GroupedBootstrap {
@@ -50,12 +52,15 @@ export class GroupedBootstrap {
     this.surviving = new Float64Array(hazard.length);
   }
 
-  /** Draws a sample, refits it and returns its statistic, or undefined if the sample has no estimate. */
+  /**
+   * Draws a bootstrap sample, fits the distribution to it and returns its Anderson-Darling statistic. Returns
+   * undefined if the sample cannot be fitted.
+   */
   statistic(draws: { uniform(): number }): number | undefined {
     return this.draw(draws) > 0 && this.refit() ? this.andersonDarling() : undefined;
   }
 
-  /** Fills the life table and returns its number of failures. */
+  /** Draws a bootstrap sample into `atRisk` and `failures`, and returns its total number of failures. */
   private draw(draws: { uniform(): number }): number {
     const { censoring } = this.grid;
     let total = 0;
@@ -88,7 +93,8 @@ export class GroupedBootstrap {
     let location = 0;
     let spread = 0;
     for (let step = 0; step < STEPS_MAX; step++) {
-      // The score is (x, y) and the information is (xx, xy, yy), where x is the location and y the spread.
+      // (x, y) is the gradient of the log-likelihood (the score), and (xx, xy, yy) is the Fisher information
+      // matrix. x refers to the location parameter, and y to the spread.
       let x = 0;
       let y = 0;
       let xx = 0;
@@ -141,7 +147,10 @@ export class GroupedBootstrap {
     return true;
   }
 
-  /** Integrates the statistic that `discrepancy` defines over the life table, by the trapezoidal rule. */
+  /**
+   * Returns the Anderson-Darling statistic of the current life table, integrated by the trapezoidal rule. See
+   * `discrepancy` for the definition.
+   */
   private andersonDarling(): number {
     const { surviving, atRisk, failures, used } = this;
     let total = 0;

@@ -5,8 +5,8 @@ import { type LocationScale, maximizeLocationScale, type StandardDistribution } 
 const HALF_LOG_TWO_PI = 0.9189385332046727;
 
 /**
- * The z at or above which the normal survival function uses its asymptotic series. The direct value
- * approaches underflow there, and the series is accurate to 1e-10.
+ * For z at or above this value, the normal survival function uses its asymptotic series. The direct
+ * computation is close to underflow there, and the series is accurate to 1e-10.
  */
 const FAR_TAIL = 25;
 

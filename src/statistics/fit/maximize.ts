@@ -1,4 +1,7 @@
-/** The golden-section ratio that Brent's method of one-dimensional maximization falls back on. */
+/**
+ * The fraction of an interval by which a golden-section step moves. Brent's method takes such a step where
+ * parabolic interpolation fails.
+ */
 const GOLDEN = (3 - Math.sqrt(5)) / 2;
 const EXPANSIONS_MAX = 60;
 const STEPS_MAX = 100;

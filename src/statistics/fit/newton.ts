@@ -17,10 +17,10 @@ const HALVINGS_MAX = 60;
 const ROUNDING = 1e-12;
 
 /**
- * Returns the maximum of a smooth function of two variables by the damped Newton method. Each step is halved
- * until the function increases, and follows the gradient where the function is not concave. It stops when the
- * Newton decrement is below `precision`, or too small to show in the function's value. Returns undefined if
- * the iteration diverges or does not converge.
+ * Returns the point that maximizes a smooth function of two variables, by the damped Newton method. Where the
+ * function is not concave, the step follows the gradient instead. Each step is halved until the function
+ * increases. The iteration stops when the Newton decrement is below `precision` or within the rounding error
+ * of the function's value. Returns undefined if it diverges or does not converge.
  */
 export function maximizeNewton(
   derivatives: (x: number, y: number) => Derivatives,

@@ -12,11 +12,14 @@ export interface Limits {
 }
 
 /**
- * The convergence tolerance on the square root of the deviance, which is about 2 at a confidence limit. The
- * tolerance is also roughly the limit's error relative to its distance from the estimate.
+ * The convergence tolerance for the square root of the deviance. That root is about 2 at a confidence limit,
+ * so the tolerance is also roughly the relative error in the limit's distance from the estimate.
  */
 const TOLERANCE = 1e-5;
-/** The precision of the log-likelihood when it is maximized over the nuisance coordinate. */
+/**
+ * The precision to which the log-likelihood is maximized over the nuisance parameter (the parameter that is
+ * not being profiled).
+ */
 const PRECISION = 1e-7;
 /**
  * The largest log-scale distance searched. A limit beyond a factor of e^50 from the estimate counts as
@@ -42,8 +45,8 @@ export function profileLimits(
 ): Limits {
   const criticalValue = normalQuantile((1 + confidence) / 2);
   const limit = (direction: number) => {
-    // The best value of the nuisance parameter changes almost linearly with the profiled parameter, so its
-    // last slope, `drift`, predicts where to start the next maximization.
+    // The best value of the nuisance parameter changes almost linearly with the profiled parameter. `drift`
+    // is the latest slope of that line, and predicts where to start the next maximization.
     let drift = 0;
     let isFirst = true;
     // The square root of the deviance is almost linear in the distance from the estimate, so a few secant
@@ -81,8 +84,8 @@ export function likelihoodLimits(
 }
 
 /**
- * Returns the distance at which `f`, which increases from 0, reaches `level`, starting the search at `first`.
- * Returns Infinity if that does not happen within `MAX_DISTANCE`.
+ * Returns the distance at which the increasing function `f`, with f(0) = 0, reaches `level`. `first` is the
+ * first distance to try. Returns Infinity if `f` does not reach `level` within `MAX_DISTANCE`.
  */
 function distanceWhere(f: (distance: number) => number, level: number, first: number): number {
   let low = { at: 0, value: 0 };

@@ -20,10 +20,14 @@ export interface TimeGrid {
 }
 
 /**
- * The number of intervals up to the longest observation. Their ends are quantiles of the fitted distribution.
+ * The number of intervals between time 0 and the longest observation. The intervals end at quantiles of the
+ * fitted distribution.
  */
 const INTERVALS = 40;
-/** The largest fitted probability that one interval may cover beyond the longest observation. */
+/**
+ * Beyond the longest observation, each interval holds at most this much of the fitted distribution's
+ * probability.
+ */
 const TAIL_STEP = 1 / 32;
 /** The number of quantiles of the censoring times that are used as additional interval ends. */
 const CENSORING_QUANTILES = 8;
@@ -31,7 +35,10 @@ const CENSORING_QUANTILES = 8;
 const SURVIVAL_MIN = 1e-6;
 /** The least relative growth of the cumulative hazard in an interval. Narrower intervals are merged. */
 const GROWTH_MIN = 1e-3;
-/** The step of the central differences, relative to the scale on which the distribution changes. */
+/**
+ * The step size for numerical derivatives (central differences), relative to the scale on which the
+ * distribution changes (see `Family.logTimeScale`).
+ */
 const DIFFERENCE_STEP = 1e-4;
 /**
  * `LOG_TIME_MAX` bounds the absolute logarithm of a time. `BISECTIONS` is the number of bisection steps that
@@ -81,15 +88,15 @@ function boundaries(data: Lifetimes, hazardAt: CumulativeHazard): Float64Array {
     const steps = Math.ceil((1 - observed) / TAIL_STEP);
     for (let i = 0.5; i < steps; i++) shares.push(observed + ((1 - observed) * i) / steps);
   }
-  // Choose the censoring times that end an interval, by rank from the longest. The longest few are chosen
-  // more densely, because few lifetimes remain at risk there.
+  // Choose some censoring times as additional interval ends. Rank 1 is the longest censoring time. The choice
+  // is denser among the longest times, because few lifetimes remain at risk there.
   const ranks: number[] = [];
   for (let rank = 1; rank <= censored.length; ) {
     ranks.push(rank);
     rank += Math.min(3 * rank, Math.ceil(censored.length / CENSORING_QUANTILES));
   }
-  // Set a minimum cumulative hazard for those interval ends, because an interval with almost no expected
-  // failures would only lose precision.
+  // Give the interval ends at censoring times a minimum cumulative hazard, because an interval with almost no
+  // expected failures would only lose precision.
   const least = -log1p(-shares[0]) / Math.max(1, censored.length);
   const censoredAt = hazardAt(Float64Array.from(ranks, (rank) => logCensored[censored.length - rank]));
   const candidates = Float64Array.of(
@@ -113,7 +120,10 @@ function logTimesAt(levels: Float64Array, hazardAt: CumulativeHazard): Float64Ar
   return logTimes;
 }
 
-/** Moves each censoring time to the nearest end of an interval, and returns the share censored there. */
+/**
+ * Returns the share of the survivors that is censored at the end of each interval. Each censoring time is
+ * assigned to the nearest interval end.
+ */
 function censoringShares(data: Lifetimes, logTimes: Float64Array): Float64Array {
   const { times, later } = censoringTimes(data);
   let passed = 0;

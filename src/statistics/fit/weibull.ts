@@ -3,8 +3,8 @@ import type { Family, Point } from "./family.ts";
 import { type LocationScale, maximizeLocationScale, type StandardDistribution } from "./location-scale.ts";
 
 /**
- * The smallest extreme value (Gumbel) distribution, which is that of the logarithm of an exponential lifetime
- * with mean 1.
+ * The standard smallest extreme value (Gumbel) distribution: the distribution of log(T) for an exponential
+ * lifetime T with mean 1.
  */
 const smallestExtremeValue: StandardDistribution = {
   densitySlopes: (z) => {

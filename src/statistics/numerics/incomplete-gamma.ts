@@ -25,8 +25,8 @@ export function logUpperGamma(shape: number, logX: number, logGammaShape: number
 const PRECISION = 1e-16;
 const TINY = 1e-300;
 /**
- * The limit on series terms. It suffices for shapes of many thousands, because the number needed grows as the
- * square root of the shape.
+ * The maximum number of series terms. The number needed grows as the square root of the shape, so this limit
+ * suffices for shapes of many thousands.
  */
 const TERMS_MAX = 100_000;
 

@@ -9,7 +9,8 @@ import { bootstrapIntervals, crossProduct, type GroupMeans } from "./noisy-outpu
 /**
  * Returns each sweep parameter's share of the variance between grid points, or NaN if all points have the
  * same output. `levels[point][parameter]` is the index of the parameter's value at that point, and every
- * combination must occur once. The intervals cover only simulation noise, because the points are not sampled.
+ * combination must occur once. The intervals cover only simulation noise, because the grid points are fixed
+ * rather than random.
  */
 export function mainEffects(
   levels: readonly (readonly number[])[],

@@ -13,7 +13,7 @@ import { checkConfidence, type Interval } from "../interval.ts";
  */
 export type GroupMeans = Float64Array;
 
-/** The number of bootstrap resamples per standard error, which gives an accuracy of about 3 %. */
+/** The number of bootstrap resamples. With this many, a standard error is accurate to about 3 %. */
 const RESAMPLINGS = 500;
 
 /**

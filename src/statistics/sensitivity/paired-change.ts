@@ -3,9 +3,9 @@ import { checkConfidence, type Interval } from "../interval.ts";
 import { type GroupMeans, overallMean } from "./noisy-output.ts";
 
 /**
- * Returns the change in an output between two design points, with a paired t interval on batch means under
- * common random numbers. Each batch is weighted by its number of replications in `counts`, and there must be
- * at least two batches.
+ * Returns the change in an output between two design points, with a paired t interval over the means of
+ * groups of replications (common random numbers). Each group is weighted by its number of replications in
+ * `counts`, and there must be at least two groups.
  */
 export function pairedChange(
   from: GroupMeans,

@@ -41,8 +41,8 @@ export function meansOfHalves(sums: Float64Array, replications: number): Float64
 }
 
 /**
- * Returns the row indices grouped by parameter sample (draw of the uncertain parameters), with two groups per
- * sample: its even and its odd replications. `from` holds each row's replication number.
+ * Groups table rows by half of a parameter sample, and returns the row indexes of each half. A sample's
+ * halves are its even and its odd replications. `from` holds each row's replication number.
  */
 export function rowsByHalf(from: Float64Array, replications: number): number[][] {
   const rows = Array.from({ length: Math.min(SAMPLE_HALF_COUNT, replications) }, (): number[] => []);

@@ -16,8 +16,8 @@ import { meansByParameterSampleHalf } from "./parameter-samples.ts";
 import { ShrunkenMeans, sampleMeansOf } from "./shrunken-means.ts";
 
 /**
- * The replications of each parameter sample (one draw of all uncertain parameters) are split into two halves.
- * At least this many halves in total are needed to estimate the variation between samples.
+ * The minimum total number of halves needed to estimate the variation between parameter samples. Each
+ * sample's replications are split into two halves.
  */
 const HALVES_MIN = 8;
 
@@ -50,8 +50,8 @@ export class ParameterUncertainty {
   readonly #scores: readonly Float64Array[];
 
   /**
-   * `levels` maps the name of each uncertain parameter to the quantile, in (0, 1), at which it was drawn in
-   * each parameter sample.
+   * `levels` maps the name of each uncertain parameter to its drawn quantile levels, which lie in (0, 1) and
+   * are indexed by parameter sample.
    */
   constructor(levels: ReadonlyMap<string, Float64Array> = new Map()) {
     this.inputs = [...levels.keys()];

@@ -6,7 +6,7 @@
 import { shuffled } from "../sensitivity/latin-hypercube.ts";
 import { type CompetingDurations, meanOfShorter } from "./race.ts";
 
-/** A setting whose value is assumed. */
+/** A scenario setting whose value is an assumption, together with its plausible range. */
 export interface RangedValue {
   /** The path of the setting in the scenario. */
   readonly name: string;
@@ -22,8 +22,8 @@ export interface RangedValue {
   /** The assumed value, if it is a probability. The error factor then applies to its odds. */
   readonly chance?: number;
   /**
-   * True if the scenario specifies its site factors (the multipliers that `calibrate` estimates), so that
-   * those factors are no longer assumed.
+   * True if the scenario sets `siteFactors`, the site-wide multipliers that `calibrate` estimates. The value
+   * then gets no additional site-wide error.
    */
   readonly isCalibrated?: true;
 }
@@ -37,7 +37,10 @@ type Proportions = readonly { readonly setting: number; readonly share: number }
 /** How a frequency or duration depends on assumed settings. */
 export type Dependence = Proportions | CompetingDurations;
 
-/** Returns the factor by which a quantity changes if each setting is multiplied as given. */
+/**
+ * Returns the factor by which a frequency or duration changes if each setting is multiplied by
+ * `multiplierOf(setting)`.
+ */
 function scaleOf(dependence: Dependence, multiplierOf: (setting: number) => number): number {
   if ("rivals" in dependence)
     return meanOfShorter(dependence, multiplierOf) / meanOfShorter(dependence, () => 1);
@@ -47,8 +50,8 @@ function scaleOf(dependence: Dependence, multiplierOf: (setting: number) => numb
 }
 
 /**
- * Returns, for each setting that a frequency or duration depends on, the share of that quantity that would
- * vanish if the setting were zero.
+ * Returns the share of a frequency or duration that is due to each setting. A setting's share is the fraction
+ * that would vanish if the setting were zero.
  */
 export function proportionsOf(dependence: Dependence): Proportions {
   if (!("rivals" in dependence)) return dependence;
@@ -69,7 +72,7 @@ export function proportionsOf(dependence: Dependence): Proportions {
 export interface DowntimeTerm {
   readonly downtime: number;
   readonly factors: readonly number[];
-  /** The sampling variance of `downtime`, if its outages are a Poisson process. */
+  /** The sampling variance of `downtime`, assuming that the term's outages arrive as a Poisson process. */
   readonly variance?: number;
 }
 
@@ -82,18 +85,24 @@ export interface DowntimeResponse {
 
 /** The effect of one assumption on the downtime. */
 export interface AssumptionEffect {
-  /** The path of the setting through which the assumption affects the most downtime. */
+  /**
+   * The path of the assumption's most influential setting, measured by the downtime that depends on it.
+   * Several settings can share one assumption.
+   */
   readonly name: string;
   /** The share of the downtime that would vanish if the value were zero. */
   readonly share: number;
-  /** The factors by which the downtime changes at the two ends of the value's range. */
+  /**
+   * `low` and `high` are the factors by which the downtime changes if the assumed value is at the lower and
+   * upper end of its plausible range.
+   */
   readonly low: number;
   readonly high: number;
 }
 
 /**
- * Returns the random error of an assumed `value` in each joint sample, as a multiplier. For a probability,
- * the multiplier applies to its odds.
+ * Returns the sampled errors of an assumed `value` as multipliers, one for each joint sample (one draw of all
+ * assumptions). For a probability, the multiplier applies to its odds.
  */
 export type ErrorSampler = (value: RangedValue) => Float64Array;
 
@@ -102,7 +111,10 @@ export type ErrorSampler = (value: RangedValue) => Float64Array;
  * equally likely strata, and each value is the midpoint of one.
  */
 export const STRATA_PER_ASSUMPTION = 200;
-/** The number of joint samples of all assumptions. Each stratum occurs equally often. */
+/**
+ * The number of joint samples, each of which draws a value for every assumption. It is a multiple of the
+ * number of strata, so that each stratum occurs equally often.
+ */
 const SAMPLES = 20 * STRATA_PER_ASSUMPTION;
 
 /**
@@ -142,8 +154,8 @@ export function assumptionEffects(response: DowntimeResponse): AssumptionEffect[
 }
 
 /**
- * Returns the factors between which the downtime lies with probability `confidence`, relative to the downtime
- * at the assumed values. The range always includes 1.
+ * Returns the range in which the downtime lies with probability `confidence`. The bounds are multiples of the
+ * downtime at the assumed values, and the range always includes 1.
  */
 export function downtimeRange(
   response: DowntimeResponse,
@@ -151,14 +163,17 @@ export function downtimeRange(
   confidence: number,
 ): { readonly low: number; readonly high: number } {
   const ratios = downtimeRatios(response, errorsOf);
-  // Each bound is the mean of the two samples around its quantile, which is exact to second order for a
-  // single assumption.
+  // Take each bound as the mean of the two sorted samples on either side of its quantile. With a single
+  // assumption, this approximation is exact to second order.
   const tail = Math.max(1, Math.round(((1 - confidence) / 2) * SAMPLES));
   const around = (rank: number): number => (ratios[rank - 1] + ratios[rank]) / 2;
   return { low: Math.min(1, around(tail)), high: Math.max(1, around(SAMPLES - tail)) };
 }
 
-/** Returns the downtime of each joint sample relative to that at the assumed values, in ascending order. */
+/**
+ * Returns the downtime in each joint sample, divided by the downtime at the assumed values. The ratios are
+ * sorted in ascending order.
+ */
 export function downtimeRatios(response: DowntimeResponse, errorsOf: ErrorSampler): Float64Array {
   const total = totalTermDowntime(response.terms);
   const shares = response.terms.map((term) => ({ ...term, downtime: term.downtime / total }));
@@ -169,9 +184,8 @@ export function downtimeRatios(response: DowntimeResponse, errorsOf: ErrorSample
 const RATE_FACTOR_MAX = 1e6;
 
 /**
- * Returns the factor by which all assumed rates, and the odds of all assumed probabilities, must be
- * multiplied for the downtime to change by the factor `ratio`. Returns undefined if no factor in the search
- * range does that.
+ * Returns the common multiplier for all assumed rates and all odds of assumed probabilities that would
+ * multiply the downtime by `ratio`. Returns undefined if that multiplier is outside the search range.
  */
 export function rateFactorFor(response: DowntimeResponse, ratio: number): number | undefined {
   const exceeds = (factor: number): boolean =>
@@ -239,7 +253,7 @@ function addTo(sums: Float64Array, values: Float64Array): void {
   for (let i = 0; i < sums.length; i++) sums[i] += values[i];
 }
 
-/** Returns the factor by which a share changes if its odds are multiplied by `error`. */
+/** Returns the factor by which the probability `share` changes if its odds are multiplied by `error`. */
 export function oddsMultiplier(share: number, error: number): number {
   return error === 0 ? 0 : 1 / ((1 - share) / error + share);
 }
@@ -248,7 +262,10 @@ function multiplier({ chance }: RangedValue, error: number): number {
   return chance === undefined ? error : oddsMultiplier(chance, error);
 }
 
-/** Returns the downtime with each setting multiplied as given, relative to that at the assumed values. */
+/**
+ * Returns the factor by which the downtime changes if each assumed setting is multiplied by
+ * `multiplierOf(setting)`.
+ */
 function ratioAt(
   { settings, dependences, terms }: DowntimeResponse,
   multiplierOf: (value: RangedValue) => number,

@@ -1,6 +1,6 @@
 /**
- * Computes how the mean of the shorter of two random durations changes when the assumed settings that
- * determine them are scaled.
+ * Computes the mean of the shorter of two competing random durations, such as a repair and a failover, after
+ * scaling the assumed settings on which they depend.
  */
 
 /**
@@ -10,21 +10,21 @@
 export interface ScaledTime {
   readonly setting: number;
   readonly mean: number;
-  /** Equally likely values, in ascending order. */
+  /** The distribution of the duration, as equally likely values in ascending order. */
   readonly quantiles: Float64Array;
 }
 
 /**
- * Two independent durations that compete to end an outage, such as a repair and a failover, of which the
- * shorter wins. Each is a sum of times with the longest term first. Only that term is treated as random; the
- * others contribute their means.
+ * Two independent durations that compete to end an outage, such as a repair and a failover. The shorter one
+ * ends it. Each duration is a sum of terms, listed with the longest first. Only the longest term is treated
+ * as random; the others contribute their means.
  */
 export interface CompetingDurations {
   readonly rivals: readonly [readonly ScaledTime[], readonly ScaledTime[]];
 }
 
 /**
- * Returns the mean of the shorter of the race's two durations, after multiplying each setting by
+ * Returns the mean of the shorter of the two competing durations, after multiplying each setting by
  * `multiplierOf(setting)`.
  */
 export function meanOfShorter(
@@ -38,8 +38,8 @@ export function meanOfShorter(
     offset: others.reduce((sum, time) => sum + scaleOf(time) * time.mean, 0),
   }));
   let total = 0;
-  // Both lists are merged in ascending order. The smaller of the two current values is the minimum of every
-  // pair that it forms with a remaining value of the other list.
+  // Sum the minimum over all pairs by walking both sorted lists together. The smaller current value is the
+  // minimum of its pair with each remaining value of the other list.
   for (let i = 0, j = 0; i < a.values.length && j < b.values.length; ) {
     const first = a.offset + a.scale * a.values[i];
     const second = b.offset + b.scale * b.values[j];

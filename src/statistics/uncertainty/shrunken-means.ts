@@ -12,8 +12,8 @@ import { exp, log } from "../numerics/elementary.ts";
 import { fitResponseSurface } from "./response.ts";
 
 /**
- * The means are analyzed on the log scale only if their sampling variance divided by their square is, on
- * average, below this limit. Above it, sampling error would give the logarithms a spurious tail.
+ * The means are analyzed on the log scale only if their average relative variance (sampling variance /
+ * mean^2) is below this limit. Above it, sampling error would give the logarithms a spurious tail.
  */
 const LOG_SCALE_MAX_VARIANCE = 0.2;
 

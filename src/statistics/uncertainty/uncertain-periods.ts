@@ -1,8 +1,8 @@
 /**
  * Estimates the distribution of a single year's downtime when parameters are uncertain. A failure rate that
  * is drawn high stays high all year, so bad years are more frequent than at the mean rate. The distribution
- * is therefore computed separately for each draw of the parameters, and the results are averaged. Each draw's
- * replications are split into two halves for Quenouille's jackknife.
+ * is therefore computed separately for each parameter sample, and the results are averaged. Each sample's
+ * replications are split into two halves to correct bias by Quenouille's jackknife.
  */
 import { availabilityInterval } from "../availability.ts";
 import { countsUpTo } from "../clustered.ts";

@@ -4,11 +4,14 @@
 export interface DowntimeSpan {
   readonly start: number;
   readonly end: number;
-  /** True if the span breaches the calendar window in which it starts, however short it is. */
+  /**
+   * True for the first span of an outage that lasts longer than the SLO allows. Such a span breaches the
+   * calendar window in which it starts, regardless of the error budget.
+   */
   readonly isFatal?: boolean;
 }
 
-/** The windows of an SLO. All times are in seconds. */
+/** The length, kind and error budget of an SLO's windows. All times are in seconds. */
 export interface WindowRule {
   readonly length: number;
   /**
@@ -16,7 +19,7 @@ export interface WindowRule {
    * do not overlap.
    */
   readonly isRolling: boolean;
-  /** The most downtime that a window may have. */
+  /** The error budget: the most downtime that one window may have. */
   readonly budget: number;
 }
 
@@ -24,7 +27,7 @@ export interface WindowRule {
 export interface Breaches {
   /** The share of the windows that exceed the budget. */
   readonly windows: number;
-  /** The indexes of the years that contain such a window, in ascending order. */
+  /** The indexes of the years in which some window exceeds the budget, in ascending order. */
   readonly years: readonly number[];
 }
 
@@ -44,8 +47,8 @@ const TOLERANCE = 1e-4;
 
 /**
  * Finds error budget breaches in the SLO windows that lie entirely within the observed time. With calendar
- * windows, a year consists of as many whole windows as fit into it, such as 12 windows of 30 days. With
- * rolling windows, it consists of those that begin and end in it.
+ * windows, a year consists of as many whole windows as fit into it, such as 12 windows of 30 days. A rolling
+ * window counts toward a year only if it begins and ends in that year.
  */
 export class SloWindows {
   readonly length: number;
@@ -59,7 +62,9 @@ export class SloWindows {
   readonly #isRolling: boolean;
   readonly #observed: number;
 
-  /** `observed` is the length of the observation and `year` that of a year, both in seconds. */
+  /**
+   * `observed` is the length of the observed time, and `year` is the length of a year. Both are in seconds.
+   */
   constructor({ length, isRolling, budget }: WindowRule, observed: number, year: number) {
     this.length = length;
     this.budget = budget + TOLERANCE;
@@ -79,8 +84,8 @@ export class SloWindows {
   }
 
   /**
-   * Returns the most downtime in any window, including a window that the end of the observation cuts short.
-   * The spans must be sorted and disjoint.
+   * Returns the downtime of the worst window, in seconds. An incomplete window at the end of the observation
+   * also counts. The spans must be sorted and disjoint.
    */
   worst(spans: readonly DowntimeSpan[]): number {
     let most = 0;
@@ -105,7 +110,10 @@ export class SloWindows {
     return { windows: breached / this.count, years };
   }
 
-  /** Calls `visit` for each calendar window with downtime. A fatal span makes that downtime infinite. */
+  /**
+   * Calls `visit` with the index and downtime of each calendar window that has any downtime. The downtime is
+   * Infinity if a span with `isFatal` starts in the window.
+   */
   #eachWindow(spans: readonly DowntimeSpan[], visit: (window: number, downtime: number) => void): void {
     const { length } = this;
     let current = 0;
@@ -140,9 +148,9 @@ export class SloWindows {
   }
 
   /**
-   * Iterates over the linear pieces of the downtime in a rolling window, as a function of the window's end
-   * time. For each piece, `visit` receives its start (`time`), the `downtime` at that start, its `slope` and
-   * its end (`until`).
+   * The downtime in a rolling window is a piecewise linear function of the window's end time. This calls
+   * `visit` for each piece, with its start (`time`), the `downtime` at that start, its `slope` and its end
+   * (`until`).
    */
   #eachSlope(
     spans: readonly DowntimeSpan[],

@@ -14,21 +14,28 @@
 import { exp, expm1, log1p } from "../numerics/elementary.ts";
 import { type Breaches, type DowntimeSpan, downtimeOf, type SloWindows, unionOf } from "./breaches.ts";
 
-/** The downtime that followed one forced failure, and its expected occurrences per replication. */
+/**
+ * The downtime that followed one forced failure. `weight` is the expected number of such episodes per
+ * replication.
+ */
 export interface WeightedEpisode {
   readonly spans: readonly DowntimeSpan[];
   readonly weight: number;
 }
 
-/** The downtime of one replication. All spans are sorted by start. */
+/**
+ * The downtime of one replication: the spans on its nominal path, and the episodes that its branches found.
+ * All spans are sorted by start.
+ */
 export interface SampledHistory {
   readonly nominal: readonly DowntimeSpan[];
   readonly episodes: readonly WeightedEpisode[];
 }
 
 /**
- * One value per replication, whose mean estimates the share of windows or years with a breach. The values
- * vary like independent observations. With episodes, single values can lie outside [0, 1].
+ * Per-replication values for estimating the share of windows and of years with a breach. The mean of each
+ * array is the estimate, and its values can be treated as independent observations. With importance-sampled
+ * episodes, individual values can lie outside [0, 1].
  */
 export interface BreachShares {
   readonly windows: Float64Array;
@@ -45,20 +52,29 @@ const ROUNDS_PER_EPISODE = 8;
  * bounds the computation time.
  */
 const SPANS_MAX = 150_000;
-/** The approximate number of times that one estimate may test an episode's influence. */
+/**
+ * The approximate limit on the number of influence tests per estimate. A test adds one episode to a
+ * synthesized history and counts the extra breaches.
+ */
 const INFLUENCE_TESTS_MAX = 50_000;
 /** An episode counts as medium rather than small if its downtime exceeds this share of the error budget. */
 const MEDIUM_FROM = 1 / 8;
-/** The highest probability with which an episode is added. It keeps the episode's Poisson rate finite. */
+/**
+ * The upper limit on the probability of adding an episode to a synthesized history. The limit keeps the
+ * episode's Poisson rate finite.
+ */
 const INCLUSION_MAX = 0.999;
-/** The Poisson mean above which fewer than two events are too improbable to matter. */
+/**
+ * The largest mean of a single Poisson draw. A larger mean is split over several draws, which can ignore a
+ * required minimum count because fewer than two events are then too improbable to matter.
+ */
 const MANY = 30;
 
 /**
- * Estimates the share of windows and of years that breach the error budget of `windows`. `groups` partitions
- * the indexes of `histories` by parameter sample, and episodes are exchanged only within a group. `uniform`
- * returns random numbers in (0, 1). `effort` scales the limits on computation: less effort adds variance but
- * no bias.
+ * Estimates the share of windows and of years that breach the error budget of `windows`. `groups` lists the
+ * indexes of `histories` for each parameter sample, and an episode is added only to histories of its own
+ * group. `uniform` returns random numbers in (0, 1). `effort` scales the limits on computation: less effort
+ * adds variance but no bias.
  */
 export function breachShares(
   histories: readonly SampledHistory[],
@@ -129,7 +145,10 @@ function groupShares(
   };
 }
 
-/** Returns the breaches that `spans` add to `history`, whose own breaches are `before`. */
+/**
+ * Returns the extra breaches caused by adding `spans` to `history`. `before` holds the breaches of `history`
+ * alone.
+ */
 function addedBreaches(
   windows: SloWindows,
   history: readonly DowntimeSpan[],
@@ -149,7 +168,7 @@ function addedBreaches(
   };
 }
 
-/** Adds random episodes to nominal paths. */
+/** Synthesizes whole histories by adding randomly drawn episodes to a replication's nominal path. */
 class Synthesizer {
   readonly #small: EpisodePool;
   readonly #medium: EpisodePool;
@@ -174,9 +193,9 @@ class Synthesizer {
   }
 
   /**
-   * Returns one synthesized history for each stratum, with the stratum's probability. One stratum has at
-   * least one large episode. The other three have no large episode and two or more, exactly one, or no medium
-   * episodes.
+   * Returns one synthesized history for each stratum, with the stratum's probability. The first stratum has
+   * at least one large episode. The other three have no large episode, and differ in their number of medium
+   * episodes: two or more, exactly one, and none.
    */
   strata(nominal: readonly DowntimeSpan[]): { probability: number; history: readonly DowntimeSpan[] }[] {
     const [small, medium, large] = [this.#small, this.#medium, this.#large];
@@ -195,8 +214,8 @@ class Synthesizer {
 }
 
 /**
- * Draws episodes as a Poisson process. An episode that is drawn twice overlaps itself and counts once, so
- * its rate is -log(1 - p) for the inclusion probability p.
+ * Draws episodes as a Poisson process. An episode that is drawn twice overlaps itself and so counts only
+ * once. To include an episode with probability p, its rate is therefore set to -log(1 - p).
  */
 class EpisodePool {
   /** Element k is the probability of drawing at least k episodes, for k = 0, 1 and 2. */
@@ -228,7 +247,10 @@ class EpisodePool {
     this.chanceOfAtLeast = [1, any, Math.max(0, any - rate * exp(-rate))];
   }
 
-  /** Returns the spans of a Poisson number of episodes, given that there are at least `least`. */
+  /**
+   * Draws a Poisson-distributed number of episodes, conditioned on that number being at least `least`, and
+   * returns their spans.
+   */
   draw(least: 0 | 1 | 2): DowntimeSpan[] {
     const parts = this.#parts;
     const from = parts === 1 ? least : 0;
@@ -257,8 +279,8 @@ class EpisodePool {
 }
 
 /**
- * Returns the smallest count n for which the Poisson probabilities from `least` to n sum to `mass`. `none` is
- * the probability of the count 0.
+ * Returns the smallest count n for which the Poisson probabilities of the counts from `least` to n sum to at
+ * least `mass`. `none` is the probability of the count 0.
  */
 function poissonQuantile(mean: number, none: number, least: number, mass: number): number {
   let probability = none;
@@ -269,7 +291,10 @@ function poissonQuantile(mean: number, none: number, least: number, mass: number
   }
 }
 
-/** Returns the first index below `length` at which the monotone test `holds` is true, or else `length`. */
+/**
+ * Returns the first index below `length` for which `holds` is true, or `length` if there is none. It uses
+ * binary search, so `holds` must stay true once it is true.
+ */
 function firstIndex(length: number, holds: (index: number) => boolean): number {
   let low = 0;
   for (let high = length; low < high; ) {

@@ -91,8 +91,8 @@ class ColumnDecoder<T> {
   }
 
   /**
-   * Returns the names in an Arrow `dictionary`, converted to the export format. They are cached, because all
-   * record batches of a file share their dictionaries.
+   * Returns the strings of an Arrow `dictionary`, encoded for the export format. The result is cached,
+   * because all record batches of a file share their dictionaries.
    */
   #namesOf(dictionary: Vector | undefined): readonly T[] {
     if (dictionary !== this.#dictionary) {

@@ -6,9 +6,9 @@ import type { FileColumn, TableSource } from "../table-source.ts";
 import type { RunTable } from "./tables-of-run.ts";
 
 /**
- * Opens the tables in `parts` as one table, which has only the columns and metadata that all of them share.
- * The parts differ only if some of the runs used a 0.1.0 scenario. Rejects with a ResultsError if a part is
- * damaged.
+ * Concatenates the tables in `parts` into one table, which has only the columns and metadata that all parts
+ * share. Their columns and metadata differ only if some runs used a scenario in the 0.1.0 format. Rejects
+ * with a ResultsError if a part is damaged.
  */
 export async function openCombined(parts: readonly RunTable[]): Promise<TableSource> {
   let columns: readonly FileColumn[] | undefined;

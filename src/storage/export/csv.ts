@@ -46,10 +46,11 @@ const ENCODER: ValueEncoder<string> = {
 };
 
 /**
- * Matches each position where a spreadsheet could start a cell with one of the characters that OWASP lists
- * under CSV injection. A spreadsheet that splits at semicolons or tabs ignores the quotes around a field, so
- * a cell can also start after one of those or a line break. Spaces and quotes may be dropped on import, and
- * are skipped. Apostrophes are skipped too, which makes the escaping reversible.
+ * Matches each position at which a spreadsheet could see a cell that starts with a formula character (as
+ * listed by OWASP under CSV injection). A spreadsheet that splits at semicolons or tabs ignores the quotes
+ * around a field, so a cell can also start after a semicolon, tab or line break. The pattern looks past
+ * leading spaces and quotes, because an import may drop them. It also looks past apostrophes, which makes the
+ * escaping reversible.
  */
 const FORMULA_START = /(?<=^|[;\t\n]|\r(?!\n))(?=['"\s]*?[-=+@－＝＋＠\t\r\n\0])/g;
 

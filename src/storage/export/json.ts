@@ -6,9 +6,9 @@ import { floatText } from "./float-text.ts";
 import type { TableExport } from "./table-export.ts";
 
 /**
- * Writes a table as one JSON array with one object per row and line. It is not JSON Lines, because tools such
- * as `JSON.parse`, `pandas.read_json` and `jq '.[]'` read a .json file as a single value. Tables too large
- * for that should be exported as Parquet.
+ * Writes a table as one JSON array, with each row as an object on its own line. It is not JSON Lines, because
+ * tools such as `JSON.parse`, `pandas.read_json` and `jq '.[]'` read a .json file as a single value. Tables
+ * too large to read as one value should be exported as Parquet.
  */
 export class JsonExport implements TableExport {
   readonly #file: AtomicFile;

@@ -28,8 +28,8 @@ export interface RunTable {
    */
   readonly run?: RunSize;
   /**
-   * The tables that this table concatenates, one from each nested run of a comparison or batch. If it is set,
-   * `path` is the path of the first of them.
+   * For a combined table, the tables that it concatenates, one from each nested run of a comparison or batch.
+   * `path` is then the path of the first part.
    */
   readonly parts?: readonly RunTable[];
 }
@@ -51,8 +51,8 @@ const RUN_SIZE = z
 const EXTENSION = ".arrow";
 
 /**
- * The schema for reading the results folders of a batch's scenarios from run.json. The path pattern allows
- * only a subfolder or a sibling of the batch folder.
+ * The part of a batch's run.json that lists each scenario's results folder. The path pattern allows only a
+ * subfolder or a sibling of the batch folder.
  */
 const MEMBERS = z.object({ scenarios: z.array(z.object({ folder: z.string().regex(BATCH_MEMBER_FOLDER) })) });
 

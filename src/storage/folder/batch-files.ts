@@ -33,9 +33,9 @@ export function whyNoBatchIn(folder: string): string | undefined {
 }
 
 /**
- * Returns the table files that are missing from the SHA256SUMS of a finished batch because an earlier release
- * did not write them. An existing file with such a name does not belong to the batch and must not be
- * overwritten.
+ * Returns the names of the tables that a finished batch lacks, according to its SHA256SUMS, because an
+ * earlier release of quorate did not write them. An existing file with such a name does not belong to the
+ * batch and must not be overwritten.
  */
 function unlistedTables(folder: string): string[] {
   if (![RUN_FILE, CHECKSUMS_FILE].every((file) => entryExists(join(folder, file)))) return [];

@@ -1,8 +1,7 @@
 /**
  * Reads and writes checkpoint files, which hold the table rows of finished ranges of replications. A one-line
  * JSON header lists the ranges with their checksums, and the little-endian columns follow. The file name
- * consists of the key that identifies the run and the header's checksum, so writing the same checkpoint twice
- * gives one file.
+ * combines the run's key with a hash of the header, so writing the same checkpoint twice gives one file.
  */
 import { closeSync, openSync, readSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -17,7 +16,10 @@ import { sizeOfFile } from "./entries.ts";
 
 export const CHECKPOINT_NAME = /^([0-9a-f]+)-([0-9a-f]{32})\.part$/;
 
-/** The width of the decimal prefix that gives the length of the header in bytes. */
+/**
+ * The number of characters at the start of a checkpoint that hold the header's length in bytes, as a decimal
+ * number.
+ */
 const LENGTH_DIGITS = 8;
 const HEADER_BYTES_MAX = 1 << 24;
 
@@ -32,7 +34,10 @@ const HEADER = z.array(
   }),
 );
 
-/** The rows of replications `from` to `to` (exclusive) of one design (scenario, variant or sweep point). */
+/**
+ * The table rows of one design (scenario, variant or sweep point) for the replications from `from` up to, but
+ * not including, `to`.
+ */
 export interface CheckpointBlock {
   readonly design: string;
   readonly from: number;
@@ -50,7 +55,7 @@ export interface StoredBlock extends Omit<CheckpointBlock, "batches"> {
 
 /**
  * Atomically writes a checkpoint file for the run that `key` identifies, and returns the file's path.
- * Neighboring blocks are stored as one if the second continues the replications of the first.
+ * Adjacent blocks are merged if they hold consecutive replications of the same design.
  */
 export function writeCheckpoint(folder: string, key: string, blocks: readonly CheckpointBlock[]): string {
   const parts = encodeCheckpoint(blocks);
@@ -99,7 +104,10 @@ export function readCheckpointBlocks(path: string): StoredBlock[] {
   return blocks;
 }
 
-/** Returns the blocks of a file of concatenated checkpoints, whose checksum the caller has verified. */
+/**
+ * Returns the blocks in a file that holds several checkpoints, one after another. The caller must have
+ * verified the file's checksum.
+ */
 export function readConcatenatedBlocks(path: string): StoredBlock[] {
   const all: StoredBlock[] = [];
   for (let offset = 0, size = sizeOfFile(path); offset < size; ) {

@@ -1,6 +1,6 @@
 /**
- * Writes and verifies SHA256SUMS, which lists the files of a result with their checksums. A comparison's list
- * includes the SHA256SUMS of each variant.
+ * Writes and verifies SHA256SUMS, which lists the files of a result with their checksums. For a comparison,
+ * it also lists the SHA256SUMS file in each variant's subfolder.
  */
 
 import { closeSync, openSync, readdirSync, readSync, statSync } from "node:fs";
@@ -91,8 +91,8 @@ export function verifiedPath(folder: string, name: string): string {
 }
 
 /**
- * Returns the subfolder with the results of `variant` in the comparison stored in `folder`. Checksums first
- * verify that it still holds the run that was compared.
+ * Returns the subfolder with the results of `variant` in the comparison stored in `folder`. It first verifies
+ * the checksum of the subfolder's SHA256SUMS, to make sure that the compared run has not been replaced.
  */
 export function verifiedVariantFolder(folder: string, variant: string): string {
   return dirname(verifiedPath(folder, `${variant}/${CHECKSUMS_FILE}`));

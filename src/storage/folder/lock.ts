@@ -17,7 +17,7 @@ const EXPIRY_MS = 60_000;
 
 /**
  * The maximum random delay before a retry, in milliseconds. Two processes that lock simultaneously both back
- * off.
+ * off, and the random delay makes them retry at different times.
  */
 const BACKOFF_MAX_MS = 60;
 const TRIES = 5;
@@ -101,8 +101,8 @@ export class Lock {
 }
 
 /**
- * Creates the lock file `path` and removes expired locks. If another lock conflicts, removes `path` again and
- * returns that lock's holder.
+ * Creates the lock file `path` and removes expired locks. Returns undefined on success. If another lock
+ * conflicts, removes `path` again and returns the process ID and host of that lock's holder.
  */
 function tryLock(path: string, { makes, key }: LockPurpose) {
   const folder = dirname(path);

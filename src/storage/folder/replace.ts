@@ -31,8 +31,8 @@ export function checksummedFiles(folder: string): string[] {
 }
 
 /**
- * Removes the result files in `folder`, but keeps SHA256SUMS. That file identifies the folder as written by
- * quorate until the new result is in place.
+ * Removes the result files in `folder` and in the subfolders `variants`, but keeps the top-level SHA256SUMS.
+ * That file identifies the folder as written by quorate until the new result is in place.
  */
 function remove(folder: string, variants: readonly string[]): void {
   rmSync(join(folder, RUN_FILE), { force: true });

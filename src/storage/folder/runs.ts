@@ -19,9 +19,8 @@ export function runSubfolders(folder: string): string[] | undefined {
     throw new ResultsError(`${folder} is not a folder; specify the results folder of a run`);
   const entries = withFileErrorContext(folder, "read", () => readdirSync(folder));
   const runs = entries.filter((name) => isFolder(join(folder, name)) && holdsRun(name));
-  // A folder that merely collects separate runs has no SHA256SUMS of its own. If `folder` has one, quorate
-  // wrote it as a single result: a comparison of scenario variants, with one run per subfolder. Its
-  // `RUN_FILE` is missing, so that result is incomplete. Throw instead of returning its runs.
+  // A folder that merely collects separate runs has no SHA256SUMS of its own. A folder with SHA256SUMS but no
+  // run.json is an incomplete comparison, so throw instead of returning its variants as separate runs.
   if (runs.length > 0 && checksummedFiles(folder).length === 0) return runs.sort();
   throw new ResultsError(
     `${folder} contains no run (${RUN_FILE} is missing); specify a folder written by quorate run`,

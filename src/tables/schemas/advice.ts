@@ -2,7 +2,9 @@
 import { defineTable } from "../table.ts";
 import { amountColumn, boundColumns, textColumn, VARIANT } from "./columns.ts";
 
-/** The kinds of change, from the cheapest to the most expensive. */
+/**
+ * The kinds of design change that `quorate advise` can recommend, from the cheapest to the most expensive.
+ */
 export const CHANGE_KINDS = ["setting", "project", "staff", "purchase"] as const;
 
 export const CHANGE_STATUSES = [

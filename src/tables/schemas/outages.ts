@@ -3,8 +3,8 @@ import { type Column, defineTable } from "../table.ts";
 import { BRANCH, CAUSE, OUTAGE, PART, REPLICATION, SERVICE, VARIANT, WEIGHT } from "./columns.ts";
 
 /**
- * Describes what a service is waiting for in each phase into which an outage's duration is divided; see
- * src/engine/attribution/phases.ts.
+ * An outage's duration is divided into phases. This table describes what the service is waiting for in each
+ * phase; see src/engine/attribution/phases.ts.
  */
 const PHASE_MEANINGS = {
   election: "a leader election",
@@ -62,8 +62,8 @@ export const PLANNED_TIMES = [
 ] as const satisfies readonly Column[];
 
 /**
- * The column for an earlier incident that left instances placed against a rule, but is not part of the
- * outage's cut set. It was added in format 5.
+ * The column that identifies the earlier incident after which the lost instances were placed in violation of
+ * a placement rule. That incident is not part of the outage's cut set. The column was added in format 5.
  */
 export const DISPLACED_BY = {
   name: "displaced_by",
@@ -74,8 +74,8 @@ export const DISPLACED_BY = {
 } as const satisfies Column;
 
 /**
- * The column that links each outage to the previous outage of the same service in its importance-sampling
- * branch, or in the branches from which that one descends. It was added in format 14.
+ * The column that links each outage to the same service's previous outage, in the same importance-sampling
+ * branch or in an ancestor branch. It was added in format 14.
  */
 export const PREVIOUS_OUTAGE = {
   name: "previous_outage",

@@ -1,6 +1,6 @@
 /**
- * Defines parts.arrow, the table of per-component results. For each replication, it has one row per failed
- * component, and one per component and affected service.
+ * Defines parts.arrow, the table of per-component results. Each replication has one row per failed component,
+ * plus one row per pair of a component and a service that it affected.
  */
 import { defineTable } from "../table.ts";
 import { PART, REPLICATION, VARIANT } from "./columns.ts";

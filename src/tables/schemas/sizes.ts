@@ -1,4 +1,7 @@
-/** Defines sizes.arrow, the table of `quorate size`. */
+/**
+ * Defines sizes.arrow, the table of `quorate size`. It has a row for the unchanged scenario and one for the
+ * design found for each platform.
+ */
 
 import { defineTable } from "../table.ts";
 import { amountColumn, boundColumns, textColumn } from "./columns.ts";

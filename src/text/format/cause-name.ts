@@ -1,4 +1,4 @@
-/** Plain English for the stored names of root causes. */
+/** Converts the stored names of root causes to plain English for display. */
 
 const MODE_WORDS: ReadonlyMap<string, string> = new Map([
   ["gone-bad", "failed rollout"],

@@ -38,8 +38,8 @@ function formatRare(value: Estimate, scale: Scale, least: number): Formatted {
 }
 
 /**
- * Formats a difference between two chances with signs, as `−2.4 points` or `+1.2e-7 points`, with its
- * interval.
+ * Formats a signed difference between two probabilities in percentage points, such as `−2.4 points` or
+ * `+1.2e-7 points`, with its interval.
  */
 export function formatRareChange(change: Estimate): Formatted {
   const { estimate, lower, upper } = change;

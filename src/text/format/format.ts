@@ -67,7 +67,10 @@ export function formatAvailability(availability: Estimate): Formatted {
   return formatAvailabilityWith(availability, " %");
 }
 
-/** Formats an availability like `formatAvailability`, but ends a two-sided interval with `suffix`. */
+/**
+ * Formats an availability like `formatAvailability`, but with `suffix` instead of " %" after the upper bound
+ * of the interval.
+ */
 export function formatAvailabilityWith({ estimate, lower, upper }: Estimate, suffix: string): Formatted {
   const decimals = decimalsFor(((upper - lower) / 2) * 100);
   if (estimate === 1)
@@ -112,8 +115,8 @@ export function formatShare({ estimate, lower, upper }: Estimate): Formatted {
 }
 
 /**
- * Returns the number of decimals for showing `share` as a percentage: `supported`, or more if the share would
- * otherwise round to 0 or 100 %.
+ * Returns the number of decimals for showing `share` as a percentage. That is `supported`, the number that
+ * its confidence interval justifies, or more if the share would otherwise round to 0 or 100 %.
  */
 function shareDecimals(share: number, supported: number): number {
   const first = -Math.floor(Math.log10(100 * Math.min(share, 1 - share)));

@@ -7,8 +7,9 @@ interface Numbered {
 }
 
 /**
- * Returns a list such as `prod/host-11 to host-15, host-18 and 12 others`. A range counts as one of
- * `maxItems`. `lastSeparator` precedes the last item of a complete list.
+ * Returns a list such as `prod/host-11 to host-15, host-18 and 12 others`. It shows `maxItems` names or
+ * ranges and counts the rest, unless only one more would remain. `lastSeparator` precedes the last item if
+ * none is left out.
  */
 export function nameList(names: readonly string[], maxItems: number, lastSeparator = ", "): string {
   const stems = new Map<string, string[]>();

@@ -73,8 +73,9 @@ function formatSloScope({ hoursText, excludesMaintenance }: BudgetObjective): st
 }
 
 /**
- * Formats an SLO with a window, an exclusion or hours: `99.9 % per rolling 28-day window excluding
- * maintenance`. The text is stored in the names of the `slo_` metrics, so it must not change.
+ * Formats an SLO that has a time window, excludes maintenance or applies only during certain hours: `99.9 %
+ * per rolling 28-day window excluding maintenance`. The text is stored in the names of the `slo_` metrics, so
+ * it must not change.
  */
 export function formatBudgetSlo(slo: BudgetObjective): string {
   const { window, windows, years } = slo;

@@ -1,4 +1,4 @@
-/** Formats the reasons why a node cannot take a pod, or a host a VM. */
+/** Formats the reasons why a pod cannot be placed on a node, or a VM on a host. */
 import type { NodeRefusal } from "../../model/kubernetes.ts";
 import type { PlacementRefusal } from "../../model/placement-refusals.ts";
 
@@ -36,7 +36,10 @@ const SUFFIXES: Readonly<Record<AnyRefusal, readonly [singular: string, plural: 
   "not chosen": ["is", "are", "passed over by HA, whose choice cannot run the VM"],
 };
 
-/** Returns a message suffix such as "lack memory". `resource` names the counted resource that is lacking. */
+/**
+ * Returns the reason for a refusal as a verb phrase, such as "lacks memory", or "lack memory" if `isPlural`
+ * is set. If given, `resource` names the resource that is lacking.
+ */
 export function refusalText(refusal: AnyRefusal, isPlural: boolean, resource?: string): string {
   const [singular, plural, rest] = SUFFIXES[refusal];
   return `${isPlural ? plural : singular} ${resource ?? rest}`;

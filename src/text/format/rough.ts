@@ -34,8 +34,8 @@ export function money(currency: string): Scale {
 }
 
 /**
- * Formats `value` with `digits` significant digits, as in `4.1 h`. It keeps up to four digits before the
- * decimal point, as in `−282 kEUR`.
+ * Formats `value` with `digits` significant digits, as in `4.1 h`. If the integer part is longer, it uses
+ * more significant digits, up to four, as in `−282 kEUR`.
  */
 export function formatRoughValue(value: number, scale: Scale, digits = 2): string {
   const [number, unit] = scale(Math.abs(value));
@@ -46,7 +46,10 @@ export function formatRoughValue(value: number, scale: Scale, digits = 2): strin
   return `${value < 0 ? "−" : ""}${text}${unit}`;
 }
 
-/** An interval is lopsided if one bound is over this many times as far from the estimate as the other. */
+/**
+ * An interval is lopsided if the distances from the estimate to its two bounds differ by more than this
+ * factor.
+ */
 const LOPSIDED = 5;
 /**
  * If the upper bound of a lopsided interval exceeds this multiple of the estimate, each bound is formatted in

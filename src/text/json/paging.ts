@@ -1,7 +1,8 @@
 /** Reads the paging fields of API responses, and detects that pages of a list are missing. */
 import { fieldsOf, type JsonFields, textOf } from "./values.ts";
 
-// These patterns match keys in lowercase, without punctuation.
+// The following patterns match keys that have been converted to lowercase and stripped of everything but
+// letters. `HOLDERS` matches the keys of objects that contain paging fields.
 const HOLDERS = /^(paging|pagination|pageinfo|page|meta|metadata|responsemetadata|headers)$|links$/;
 /** Matches the keys of wrapper objects, which can contain both the list's items and its paging fields. */
 const WRAPPERS = /^(d|data)$/;
@@ -31,7 +32,10 @@ export interface Paging {
    * Kubernetes reports instead of a total.
    */
   readonly fromHere: number;
-  /** The number of items up to the end of this page. */
+  /**
+   * The number of items on this page and all earlier pages, derived from the offset that the response
+   * reports.
+   */
   readonly throughHere: number;
   readonly pageCount: number;
 }
@@ -69,8 +73,8 @@ export function pagingOf(envelope: JsonFields, count: number): Paging {
 
 /**
  * Checks whether `pages`, which hold `count` items in all, make up the complete list. Returns undefined if
- * they do. Otherwise returns an object whose `total` is the list's full length, if a page reports one above
- * `count`.
+ * they do, and otherwise an object. Its `total` is set if a page reports that the list has more than `count`
+ * items.
  */
 export function missingPages(pages: readonly Paging[], count: number): { total?: number } | undefined {
   const total = pages.reduce((most, page) => Math.max(most, page.total, page.fromHere), 0);

@@ -1,6 +1,7 @@
 /**
- * Warns about replicas that start on enough hypervisors, but whose nodes' VMs can later move onto one.
- * Replicas that already share a hypervisor at the start are reported as a single point of failure.
+ * Warns about replicas that start on enough different hypervisors, but can later end up on the same one when
+ * the VMs of their nodes move. Replicas that already share a hypervisor at the start are reported as a single
+ * point of failure instead.
  */
 
 import { type SampledPlacement, sampledPlacements } from "../../engine/failure-tests/sampled-placements.ts";
@@ -19,9 +20,9 @@ import { keysOf, type PodCluster, type PodGroup } from "./pod-clusters.ts";
 import { VmMoves } from "./vm-moves.ts";
 
 /**
- * The largest number of a workload's nodes that are assumed to end up on one hypervisor. Larger numbers are
- * rare, so they are considered only if the workload has its own constraint on hypervisors, which shows that
- * it relies on their separation.
+ * The maximum number of a workload's nodes that are assumed to end up on one hypervisor, because more rarely
+ * do. The limit does not apply if the workload has its own constraint on hypervisors, which shows that it
+ * relies on their separation.
  */
 const NODES_THAT_MEET = 2;
 const PLACEMENTS = 4;
@@ -77,8 +78,8 @@ export function convergingReplicaWarnings(
 }
 
 /**
- * Returns whether the hard placement rules allow at most `limit` nodes to share one hypervisor whose loss
- * would then take down the redundant group `of`.
+ * Returns whether VM moves can bring enough pods onto one hypervisor that its loss takes down the redundant
+ * group `of`. The moves must obey the hard placement rules, and at most `limit` nodes may end up together.
  */
 function canConverge(
   moves: VmMoves,

@@ -57,8 +57,8 @@ export function staleLabelWarnings(scenario: Scenario, model: Model, pods: PodCl
 }
 
 /**
- * Returns the workload's scenario key that refers to the topology `label` (`apart`, `spread`, `preferApart`
- * or `zonal`), or undefined if none does.
+ * Returns the name of the workload's setting (`apart`, `spread`, `preferApart` or `zonal`) that refers to the
+ * topology `label`, or undefined if none does.
  */
 function keyThatUses({ clusters }: Scenario, { path, key }: PodGroup, label: string, isZone: boolean) {
   const { workload: spec } = (clusters[path[1]].instances?.[key] ?? {}) as GroupSpec;
@@ -78,9 +78,9 @@ function pointOf(points: SinglePoints, family: string | number, host: number, pl
 }
 
 /**
- * Returns the physical grouping that a topology label represents: a kind of domain, or the index of a cluster
- * whose hosts it identifies. A kind with the label's name is preferred. Otherwise the grouping must partition
- * the nodes exactly as the label does in every sampled initial placement.
+ * Returns what a topology label physically stands for: a kind of domain, such as "rack", or a cluster index
+ * if it stands for that cluster's hosts. A kind with the label's name is preferred. Otherwise the result must
+ * group the nodes exactly as the label does in every sampled initial placement.
  */
 function familyBehind(
   model: Model,

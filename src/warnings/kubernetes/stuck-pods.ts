@@ -35,8 +35,8 @@ export function blockingBudgetWarnings(model: Model, { workloads }: PodCluster):
 }
 
 /**
- * Returns a description of each change and of the script, paired with the hosts that it drains. A node also
- * counts as drained if the VM that it runs in is stopped.
+ * Returns one pair for each planned change and one for the script: its name for use in a message, and the
+ * hosts that it drains. A node also counts as drained if the VM that it runs in is stopped.
  */
 function drainsIn(model: Model): [string, Set<number>][] {
   const { changes, script, hosts, groups, clusters } = model;

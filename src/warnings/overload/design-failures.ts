@@ -28,8 +28,8 @@ export interface DesignFailure extends TestedFailure {
 }
 
 /**
- * The maximum number of failures that are tested from one family, such as the hosts of a cluster or the
- * racks.
+ * The maximum number of failures of one type that are tested, such as the losses of a cluster's hosts or the
+ * losses of racks.
  */
 const FAMILY_MAX = 8;
 const NAMES_MAX = 3;
@@ -97,7 +97,10 @@ class Site {
     return { basis, name: nameList(names, NAMES_MAX, " and "), points, events: [], hosts: lost };
   }
 
-  /** Returns the share of its cores that each needed cluster loses, summed over the clusters. */
+  /**
+   * Returns the size of `failure`, for ranking: the share of each needed cluster's cores that it takes out of
+   * service, summed over those clusters.
+   */
   lostShare(failure: DesignFailure, { clusters }: NeededParts): number {
     const { hosts } = this.#model;
     const coresOf = (members: readonly number[]) => members.reduce((sum, host) => sum + hosts[host].cores, 0);
@@ -134,8 +137,8 @@ function hostFailures(model: Model, cluster: number, site: Site, spare: number):
     largest,
     (host) => `${confined[host]} ${hosts[host].memory} ${hosts[host].cores} ${hosts[host].cpuClass}`,
   );
-  // Take the most heavily loaded host of each kind first, then the second most heavily loaded of each kind,
-  // and so on.
+  // Take the first host of each kind, then the second of each kind, and so on. Within a kind, the most
+  // heavily loaded hosts come first.
   const singles = kinds
     .flatMap(([, same]) => [...same.entries()])
     .sort(([a], [b]) => a - b)
@@ -164,7 +167,8 @@ function spreadDomains(model: Model, needed: NeededParts, site: Site): number[] 
   const isPlace = (domain: number) => Number(model.domains[domain].isPlace ?? false);
   const found = new Set<number>();
   for (const places of partitions(model, needed)) {
-    // If every place consists of one host, the single-host failures already cover the loss of a place.
+    // Skip a partition with fewer than two places, or with only one host in each place. The single-host
+    // failures already cover the loss of such a host.
     if (places.length < 2 || places.every(({ length }) => length === 1)) continue;
     const covered = grouped(
       [...new Set(places.flat())].flatMap((host) => site.domainsOf[host]),

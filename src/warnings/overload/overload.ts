@@ -28,16 +28,16 @@ export interface DesignOverload extends OverloadFigures {
 }
 
 /**
- * A model with at most `components` hosts and instances is tested in `placements` initial placements. A
- * larger model is tested in only one.
+ * A model with at most `components` hosts and instances counts as small, and is tested in `placements`
+ * initial placements. A larger model is tested in only one.
  */
 const SMALL = { components: 500, placements: 3 };
 
 /**
  * Returns the first tested case in which one of `services` is down or degraded for lack of capacity, or
  * undefined if there is none. Normal operation is tested first, and then the failures from largest to
- * smallest. The loss of `spare` hosts is tested even without admission control, and the result depends only
- * on the model.
+ * smallest. The loss of `spare` hosts is tested even without admission control. The result depends only on
+ * the model.
  */
 export function overloadOf(
   original: Model,

@@ -17,8 +17,8 @@ const ROUNDING = 1e-9;
 
 /**
  * Returns the cores and memory that `hosts` provide, and the amounts that `instances` need. The need is the
- * sum of their reservations, or their demand if that is larger and the cluster models contention. `model`
- * must come from `atPeak`.
+ * sum of their reservations. If the cluster simulates contention, it is the larger of that sum and their
+ * demand. `model` must come from `atPeak`.
  */
 export function loadOf(
   model: Model,
@@ -43,9 +43,10 @@ export function loadOf(
 }
 
 /**
- * Returns the capacity shortage that explains why the state `actual` fails to run what `ample`, the same site
- * with larger hosts, can run. It reports the first that applies: a cluster that is too small, needed
- * instances that fit on no host, or the most overloaded host of a needed instance.
+ * Returns the capacity shortage that explains why the state `actual` runs less than `ample`, which is the
+ * same site with larger hosts. It reports the first of these that applies: a cluster is too small, needed
+ * instances fit on no host, or the host of a needed instance is overloaded (the worst one, if there are
+ * several).
  */
 export function shortageOf(
   model: Model,
@@ -88,7 +89,10 @@ function excessOf(cluster: string, load: ReturnType<typeof loadOf>): CapacitySho
   return cpu || memory ? [{ cluster, ...cpu, ...memory }] : [];
 }
 
-/** Returns the larger of the ratios of needed to available CPU and memory. */
+/**
+ * Returns the utilization of CPU or of memory, whichever is higher. Utilization is the needed amount divided
+ * by the available amount.
+ */
 export function peakUtilizationOf({
   needed_cores = 0,
   cores = 1,

@@ -16,8 +16,8 @@ import type { PlacementShare } from "../wording/placement-share.ts";
 import type { FailurePoint, SinglePoints } from "./single-points.ts";
 
 /**
- * A set of components that tolerates the loss of some of them: a quorum, or a k-of-n requirement of a
- * service.
+ * A set of components that keeps working when some of its members are lost: a quorum, or a k-of-n requirement
+ * of a service.
  */
 export interface RedundantGroup extends Term {
   readonly name: string;
@@ -56,8 +56,8 @@ interface PointTally {
   readonly lost: number;
   varies: boolean;
   /**
-   * Whether the point is worth reporting. It is if, in at least one placement, no smaller host or domain
-   * takes down the same members.
+   * True if the point is worth reporting: in at least one placement, it is the smallest host or domain that
+   * takes down its particular set of members.
    */
   isDistinct: boolean;
 }
@@ -183,7 +183,8 @@ function talliesOf(
 
 /**
  * Returns the hosts and domains whose failure alone leaves the redundant group `of` with too few members,
- * each with the positions of the members that it takes down. Storage counts only for the arrays themselves.
+ * each with the positions of the members that it takes down. Of the dependencies of an instance's disks, only
+ * the storage arrays themselves count.
  */
 function fatalPointsOf(
   of: RedundantGroup,

@@ -13,15 +13,15 @@ import { type FailurePoint, SinglePoints } from "./single-points.ts";
 const PLACEMENTS = 32;
 
 /**
- * The minimum increase in the share of sampled placements with a single point of failure for it to be
- * reported as new. A smaller increase could be due to chance.
+ * The share of sampled placements that have a single point of failure must rise by at least this much for the
+ * point to be reported as new. A smaller increase could be due to chance.
  */
 const SHARE_MIN = 0.25;
 
 interface ServicePoints {
   /**
-   * For each kind of host or domain, the share of placements in which the loss of a single one takes the
-   * service down.
+   * For each kind of host or domain, such as "rack", the share of placements in which losing one host or
+   * domain of that kind can take the service down.
    */
   readonly kinds: Map<string, number>;
   /** The names of the instances and devices whose loss alone takes the service down in every placement. */

@@ -19,8 +19,8 @@ export interface RuleAdviceHelpers {
   readonly keyOf: (group: number) => string;
   readonly sizeOf: (group: number) => number;
   /**
-   * Returns the number of domains of the kind `level` that contain the `eligible` hosts. Returns undefined if
-   * a rule cannot refer to that kind, because one of `hosts` is not in exactly one such domain.
+   * Returns how many domains of the kind `level` contain at least one of the `eligible` hosts. Returns
+   * undefined if a rule cannot refer to that kind, because one of `hosts` is not in exactly one such domain.
    */
   readonly countDomains: (
     hosts: readonly number[],
@@ -51,9 +51,9 @@ export class PodRules {
   }
 
   /**
-   * Returns a sentence that names the rules under which a host or domain like `point` holds at most
-   * `tolerated` pods of the workload `group`, or says that there are none. Returns undefined if the design is
-   * too irregular to tell.
+   * Returns advice on which rules keep more than `tolerated` pods of the workload `group` from sharing a host
+   * or domain of the same kind as `point`. The advice may be that no rule can. Returns undefined if no advice
+   * can be derived for this design.
    */
   adviceFor(group: number, point: FailurePoint, tolerated: number): RuleAdvice | undefined {
     const { domains, hosts, groups, clusters } = this.#model;
@@ -117,7 +117,7 @@ export class PodRules {
   }
 
   /**
-   * Returns the number of hosts or domains of the same kind as `point` that `nodes` are spread over, as the
+   * Returns how many hosts or domains of the same kind as `point` are occupied by `nodes`. The result is the
    * minimum over the sampled initial placements.
    */
   #fewestCovered(nodes: readonly number[], point: FailurePoint): number {
@@ -142,7 +142,8 @@ export class PodRules {
     if (required.some(({ topology, maxSkew }) => topologies[topology].name === key && maxSkew === 1))
       return undefined;
     const on = `on ${this.#words.keyOf(group)}`;
-    // A Deployment needs a free domain for the surge pod of an update.
+    // Suggest `spread` if there are too few domains for `apart`. A Deployment needs one extra domain for the
+    // surge pod of an update.
     if (this.#words.sizeOf(group) + Number(kind === "Deployment") > places)
       return `spread: {over: ${key}, strict: true} ${on}`;
     const kept = required
@@ -180,8 +181,9 @@ export class PodRules {
   #vmRule(vms: number, point: FailurePoint, places: number): string {
     const domain = this.#model.domains[point];
     const level = domain?.level ?? "host";
-    // A VM group can have only one `apart` rule. An existing one is therefore kept and `spread` is suggested,
-    // unless the new rule names a location such as a rack and so implies the old one.
+    // A VM group can have only one `apart` rule. If it already has one, suggest `spread` instead. The
+    // exception is a new rule for a location, such as a rack, which implies the existing rule and can replace
+    // it.
     const keepsApart = this.#moves.mostPerHost(vms) === 1 && !domain?.isPlace;
     const isApart = this.#words.sizeOf(vms) <= places && !keepsApart;
     return `${isApart ? `apart: ${level}` : `spread: {over: ${level}, strict: true}`} on ${this.#words.keyOf(vms)}`;

@@ -37,8 +37,9 @@ export class PreventiveRules {
   }
 
   /**
-   * Returns a sentence that names the rules under which no host or domain of the same kind as `point` takes
-   * down `of`, or says that there are none. Returns undefined if the design is too irregular to tell.
+   * Returns advice on which rules keep any host or domain of the same kind as `point` from taking down the
+   * redundant group `of`. The advice may be that no rule can. Returns undefined if no advice can be derived
+   * for this design.
    */
   adviceFor(of: RedundantGroup, point: FailurePoint): RuleAdvice | undefined {
     const carriers = this.#carriersOf(of);
@@ -52,8 +53,9 @@ export class PreventiveRules {
   }
 
   /**
-   * Finds the rule that puts at most `tolerated` of `instances` in each host or domain like `point`.
-   * `innerRules` are the rules that the instances of nested clusters need as well.
+   * Finds the rule that puts at most `tolerated` of `instances` in each host or domain of the same kind as
+   * `point`. If `instances` are the VMs of a nested cluster, `innerRules` are the additional rules needed
+   * inside that cluster.
    */
   #advise(
     instances: readonly number[],
@@ -86,7 +88,8 @@ export class PreventiveRules {
     if (Math.ceil(instances.length / places) > tolerated)
       return { advice: `No rule can prevent this with only ${places} ${level}s.` };
     if (Math.ceil(members.length / places) > tolerated) return undefined;
-    // A group has only one `apart`, so keep an existing one unless the new rule implies it.
+    // A group can have only one `apart` rule. If it already has one, suggest `spread` instead, unless the new
+    // `apart` rule implies the existing one.
     const keepsApart = this.#hardRules(group).some(
       (rule) => rule.kind === "separate" && rule.places < eligible.length && !domains[point]?.isPlace,
     );

@@ -84,8 +84,8 @@ function lossFindings(
 
 /**
  * Returns findings for the single points of failure that exist in only some placements. Quorums and services
- * share a finding, with their mean probability, if they have the same figures and run on the same instance
- * group or copies of it.
+ * share one finding if they have the same figures and run on the same instance group or copies of it. That
+ * finding reports their mean probability.
  */
 function possibleFindings(
   model: Model,
@@ -182,7 +182,10 @@ function arrayFindings(
   });
 }
 
-/** A host or domain that is a single point of failure for one quorum or service. */
+/**
+ * A host or domain whose loss alone takes down one quorum or service, described by names instead of model
+ * indexes.
+ */
 export interface SinglePointOfFailure {
   readonly point: string;
   /**

@@ -11,7 +11,8 @@ import { requirementsOfRunningInstances, singlePointsOfTerms } from "../../model
 import { KINDS } from "../../scenario/schema/kinds.ts";
 
 /**
- * A host or domain as one number: the index of a domain, or the index of a host plus the number of domains.
+ * Identifies a host or domain by a single number. A domain is identified by its index, and a host by its
+ * index plus the number of domains.
  */
 export type FailurePoint = number;
 
@@ -38,7 +39,8 @@ export class SinglePoints {
   }
 
   /**
-   * Returns true if `point` is a host or a location, such as a rack or room, that contains other components.
+   * Returns true if other components can be located in `point`, which means that it is a host, or a location
+   * such as a rack or room.
    */
   isPlace(point: FailurePoint): boolean {
     const domain = this.#model.domains[point];

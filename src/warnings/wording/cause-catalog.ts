@@ -1,6 +1,6 @@
 /**
  * Defines the wording of the warnings about causes that strongly affect a run's downtime, such as rebalancing
- * or an assumed recovery.
+ * or a manual recovery that the simulation assumes.
  */
 import { formatDuration, formatWholePercent } from "../../text/format/format.ts";
 import { nameList } from "../../text/format/name-list.ts";

@@ -6,7 +6,11 @@ import { nameList } from "../../text/format/name-list.ts";
 
 type Names = readonly string[];
 
-/** The reasons why a design is expected to survive a failure. `none` stands for normal operation. */
+/**
+ * The reasons why a design is expected to survive a failure: its instances are spread over such a `domain`,
+ * its `script` contains the failure, it has a failover `reserve`, or the failure is of a single `host`.
+ * `none` stands for normal operation.
+ */
 export const REASONS_TO_SURVIVE = ["domain", "script", "reserve", "host", "none"] as const;
 export type ReasonToSurvive = (typeof REASONS_TO_SURVIVE)[number];
 

@@ -11,7 +11,9 @@ function names(parts: Names): string {
   return nameList(parts, NAMES_MAX, " and ");
 }
 
-/** The VM group that backs some nodes (`vms`), and what can move its VMs (`moved_by`). */
+/**
+ * The VM group in which the affected nodes run (`vms`), and what can move its VMs (`moved_by`), such as DRS.
+ */
 export interface VmMoveFigures {
   readonly vms: string;
   readonly moved_by: string;
@@ -77,7 +79,7 @@ export const POD_WARNINGS = {
 export interface StaleLabelFigures {
   readonly label: string;
   readonly domain_kind: string;
-  /** The name of one host or domain of that kind. */
+  /** The name of one host or domain of the kind `domain_kind`, as an example for the message. */
   readonly example: string;
 }
 

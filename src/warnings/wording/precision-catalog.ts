@@ -80,9 +80,9 @@ export const PRECISION_WARNINGS = {
 };
 
 export interface UnforcedFigures {
-  /** The names of the failures, as a list in words. */
+  /** The names of the failures that importance sampling cannot force, joined into one phrase. */
   readonly causes: string;
-  /** The number of replications in which these failures are expected to occur ten times. */
+  /** The number of replications that it takes for these failures to occur ten times on average. */
   readonly needed: number;
 }
 
@@ -94,19 +94,19 @@ export interface UnseenFigures {
    * ones, such as leader elections.
    */
   readonly unseen: "all outages" | "long outages";
-  /** The number of further causes that have a large share of `downtime_per_year_s`. */
+  /** The number of causes other than `cause` that contribute a large share of `downtime_per_year_s`. */
   readonly other_causes: number;
   /** The mean time between the unseen outages from the cause. */
   readonly interval_s: number;
   /** An upper bound on the downtime from all unseen failures. */
   readonly downtime_per_year_s: number;
-  /** The number of replications in which ten of the unseen outages are expected. */
+  /** The number of replications that it takes for the unseen outages to occur ten times on average. */
   readonly needed: number;
   /** Whether the user has asked for plain Monte Carlo, or the pilot has chosen it. */
   readonly method: "requested" | "chosen";
   /**
-   * Set only in a sweep. It is "selected" with `--select`, where the selection procedure, and not
-   * `--replications`, decides how many replications each design gets.
+   * Set only in a sweep. It is "selected" if the sweep uses `--select`, and otherwise "all". With `--select`,
+   * the selection procedure decides how many replications each design gets, instead of `--replications`.
    */
   readonly designs?: "all" | "selected";
 }
@@ -135,7 +135,10 @@ function unseenFailureText(services: readonly string[], figures: UnseenFigures):
   );
 }
 
-/** Returns a sentence that names imprecise `services`, with the precision reached and the `cause`. */
+/**
+ * Returns a sentence that names imprecise `services` and the precision reached. `cause` says why they are
+ * imprecise: the run stopped at its limit, or they have no SLO.
+ */
 export function imprecisionText(
   services: readonly string[],
   { reached, unseen = 0, figure }: ImprecisionFigures,

@@ -5,7 +5,10 @@ import { nameList } from "../../text/format/name-list.ts";
 type Names = readonly string[];
 
 export interface CapacityFigures {
-  /** What takes most of the missing capacity: dedicated controller hosts, or a reserve on each host. */
+  /**
+   * The main reason why installed capacity is unusable: dedicated controller hosts, or the platform's reserve
+   * on each host.
+   */
   readonly reason: "control plane" | "overhead";
   readonly resource: "CPU" | "memory";
   /**

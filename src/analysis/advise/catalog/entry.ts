@@ -6,7 +6,7 @@ import type { SiteView } from "./site.ts";
 /** One kind of change, such as adding a replica, with the function that proposes it for a design. */
 export interface CatalogEntry {
   readonly id: string;
-  /** The change in general terms, as an imperative. */
+  /** A generic title for the change, in the imperative, such as "Add VMs to pools". */
   readonly title: string;
   readonly kind: ChangeKind;
   /** Set if the change also acts on the faults and releases of the services themselves. */
@@ -22,7 +22,7 @@ export interface CatalogEntry {
    * change.
    */
   readonly isPerWorkload?: true;
-  /** What the change needs in order to be safe. Every form of the advice shows it. */
+  /** What the change needs in order to be safe. It is shown in every output format of the advice. */
   readonly precondition?: string;
   /** The preconditions and costs that the simulation does not capture, in complete sentences. */
   readonly sideEffects: string;
@@ -36,7 +36,7 @@ export interface Proposal {
   readonly subject: string;
   /** Distinguishes several proposals of an entry for the same subject. */
   readonly option?: string;
-  /** The change for this subject, as an imperative. */
+  /** The title of the change for this subject, in the imperative. */
   readonly title: string;
   /** Overrides the kind of the entry. */
   readonly kind?: ChangeKind;
@@ -44,7 +44,7 @@ export interface Proposal {
   readonly setting: RealSetting;
   /** Set if the change is safe only if the subject keeps no local state, which its owner must confirm. */
   readonly assumesNoState?: boolean;
-  /** What else the change needs for this subject. */
+  /** An additional safety precondition that applies only to this subject. */
   readonly precondition?: string;
   /** A way in which the change can do harm, if the scenario does not model it. */
   readonly hazard?: SideEffectScript;

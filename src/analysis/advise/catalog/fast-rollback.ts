@@ -10,7 +10,9 @@ import type { CatalogEntry } from "./entry.ts";
 import { isRestartable } from "./kubernetes/workload-safety.ts";
 import type { SiteGroup } from "./site.ts";
 
-/** The assumed time of a rehearsed rollback, as written and as its mean in seconds. */
+/**
+ * The assumed duration of a rehearsed rollback: `written` is in scenario syntax, and `mean` is in seconds.
+ */
 const ROLLBACK = { written: "5m..15m", mean: 600 };
 
 const SOURCE = "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/";

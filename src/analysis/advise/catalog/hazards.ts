@@ -2,7 +2,7 @@
 import type { SideEffectScript } from "./entry.ts";
 import type { SiteCluster, SiteView } from "./site.ts";
 
-/** The most components on which a hazard is tried. */
+/** The default limit on the number of components for which a hazard is simulated. */
 const EXAMPLES_MAX = 4;
 
 /** Returns up to `most` evenly spaced items. */
@@ -12,8 +12,8 @@ export function evenlySpaced<T>(items: readonly T[], most = EXAMPLES_MAX): T[] {
 }
 
 /**
- * Returns a hazard that strikes one of the smallest locations of `cluster`, such as a rack, or else one of
- * its hosts.
+ * Returns a hazard that strikes one of the smallest locations of `cluster`, such as a rack. If the cluster
+ * does not span several locations, it strikes a host.
  */
 export function hostOrLocationHazard(
   cluster: SiteCluster,

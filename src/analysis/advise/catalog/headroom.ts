@@ -6,7 +6,7 @@ import type { CatalogEntry, Proposal } from "./entry.ts";
 import { resizingPatch } from "./patches/resizing.ts";
 import { isRedundant } from "./site.ts";
 
-/** The factor by which a pool may grow. */
+/** The maximum factor by which a pool may grow. Adding a single VM is always allowed. */
 const GROWTH_MAX = 1.5;
 
 export const headroom: CatalogEntry = {

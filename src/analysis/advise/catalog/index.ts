@@ -1,4 +1,4 @@
-/** The closed catalog of changes that `quorate advise` tries. No entry changes a failure rate. */
+/** The fixed catalog of changes that `quorate advise` tries. No entry changes a failure rate. */
 
 import { automaticFailover } from "./automatic-failover.ts";
 import { bakeTime } from "./bake-time.ts";

@@ -4,7 +4,10 @@ import { patchAt } from "../patch.ts";
 import { procedureSetting } from "./commands/settings.ts";
 import type { CatalogEntry } from "./entry.ts";
 
-/** The response time that escalation is assumed to achieve, as written and as its mean in seconds. */
+/**
+ * The response time that escalation is assumed to achieve, in scenario syntax. `RESPONSE_MEAN` is its mean in
+ * seconds.
+ */
 const RESPONSE = { median: "15m", p95: "1h" };
 const RESPONSE_MEAN = mean(lognormalWithQuantile(900, 0.95, 3600));
 

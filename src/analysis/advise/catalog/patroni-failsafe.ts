@@ -1,4 +1,7 @@
-/** Keeps a Patroni primary serving while the store of its leader lock is down. */
+/**
+ * Turns on Patroni's failsafe mode, which keeps the primary serving while the store that holds its leader
+ * lock is down.
+ */
 
 import { locksNeededByPrimary } from "../../../model/service-data.ts";
 import { patchAt } from "../patch.ts";

@@ -1,6 +1,6 @@
 /**
- * Moves one member of a quorum that spans two locations to a small host in a third, so that the quorum
- * survives the loss of either.
+ * For a quorum that spans two locations, moves one member to a small host in a third location, so that the
+ * quorum survives the loss of either one.
  */
 
 import { Parts, partNames } from "../../../model/parts.ts";

@@ -14,8 +14,8 @@ import { HOUR } from "../../../text/units.ts";
 const OVERHEAD = { host: HOUR, other: 300 };
 
 /**
- * Returns whether a rollout of the change takes at most half of the hours in which work is allowed between
- * two rollouts.
+ * Returns whether one rollout takes at most half of the working hours available between two consecutive
+ * rollouts.
  */
 export function rolloutEndsInTime({ stages, takes, atOnce, pause, every, hours }: Change): boolean {
   const work = stages.reduce((sum, { kind, subjects }) => {

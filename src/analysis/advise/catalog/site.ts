@@ -44,13 +44,16 @@ export interface SiteCluster extends Cluster {
   /** The cluster that runs the VMs that are this cluster's hosts, if it is nested. */
   readonly below?: SiteCluster;
   readonly real: RealObjects;
-  /** Whether the site has several Kubernetes APIs, so that a kubectl command must say which it means. */
+  /**
+   * Whether the scenario has several Kubernetes or KubeVirt clusters, so that kubectl commands need
+   * `--context`.
+   */
   readonly needsContext: boolean;
 }
 
 /** An instance group of the model, with the scenario path, roles and real names that catalog entries need. */
 export interface SiteGroup extends Omit<InstanceGroup, "cluster"> {
-  /** The position in the model's groups. */
+  /** The index of this group in `model.groups`. */
   readonly index: number;
   readonly cluster: SiteCluster;
   readonly path: KeyPath;
@@ -63,14 +66,14 @@ export interface SiteGroup extends Omit<InstanceGroup, "cluster"> {
   readonly label: string;
   /** The hosts and domains to which `in` confines the group. It is empty if the group may run anywhere. */
   readonly affinity: readonly unknown[];
-  /** The initial placements that `in` lists. */
+  /** The initial placements listed under the group's scenario key `in`. */
   readonly initialPlacements: readonly unknown[];
   readonly instances: readonly number[];
   /** The names of the instances, without the cluster's prefix. */
   readonly instanceNames: readonly string[];
   /** The real VM of each instance. */
   readonly vms: readonly RealVm[];
-  /** What the import recorded of the workload, if the group is an imported one. */
+  /** The details of the real workload as recorded by `quorate import`, or undefined if there are none. */
   readonly imported: RealWorkload | undefined;
   /** Whether the instances vote in a quorum. */
   readonly votes: boolean;
@@ -78,11 +81,17 @@ export interface SiteGroup extends Omit<InstanceGroup, "cluster"> {
   readonly areMembers: boolean;
   /** Whether the instances are the nodes of a nested cluster. */
   readonly areNodes: boolean;
-  /** The most instances that a service needs directly, or 0 if no service names the group. */
+  /**
+   * The largest number of instances that any service requires directly of this group, or 0 if no service
+   * refers to it.
+   */
   readonly need: number;
   /** Whether the group can affect a service that gets advice or has an SLO. */
   readonly matters: boolean;
-  /** Whether an import wrote the group. Unlike `imported`, this does not need the file of real names. */
+  /**
+   * Whether the group is defined in an imported estate. Unlike `imported`, this is known even without the
+   * file of real object names.
+   */
   readonly isInEstate: boolean;
   /** The values of the workload's scenario keys `runs` and `replicable`. */
   readonly runs: SoftwareKind | undefined;
@@ -144,7 +153,8 @@ export class SiteView {
   }
 
   /**
-   * Returns whether the storage of `cluster` as a whole is `product`, rather than only that of some groups.
+   * Returns whether `product` is the cluster-wide storage of `cluster`. Storage set on individual groups does
+   * not count.
    */
   usesStorage({ path }: SiteCluster, product: string): boolean {
     const storage = valueAt(this.effective, [...path, "storage"]);

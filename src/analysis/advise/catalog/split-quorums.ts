@@ -15,11 +15,14 @@ import { LOCATION_LEVELS, type SiteView } from "./site.ts";
 
 /** A quorum whose members span exactly two locations. */
 export interface SplitQuorum extends Pick<Quorum, "name" | "members"> {
-  /** Where the scenario lists the members. Built-in and repeated quorums have no path. */
+  /**
+   * The scenario path of the member list. It is undefined for a built-in quorum, and for a quorum of a
+   * service that has a `count`.
+   */
   readonly path: KeyPath | undefined;
   readonly level: string;
   readonly places: readonly string[];
-  /** The last member in the location that has more members, which a witness can replace. */
+  /** The member that a witness can replace: the last one in the location with more members. */
   readonly surplus: Part;
 }
 

@@ -18,8 +18,8 @@ interface SvgView extends SiteSnapshot {
 const PADDING = 8;
 const GAP = 6;
 /**
- * Two widths in pixels: `BAY` is that of the area for instances inside a host, and `BOX_MIN` is the minimum
- * for boxes placed side by side.
+ * Widths in pixels. `BAY` is the width of the area for instances inside a host, and `BOX_MIN` is the minimum
+ * width of boxes placed side by side.
  */
 const BAY = 150;
 const BOX_MIN = 240;
@@ -75,8 +75,8 @@ function barBlock(view: SvgView, box: Box, { domains, need, hosts }: Bar, width:
 }
 
 /**
- * Returns a label note with the kind of a failure domain, such as "rack", or no note if the domain's name
- * already contains the kind.
+ * Returns the kind of a failure domain, such as "rack", as a list of one note for its label. The list is
+ * empty if the domain's name already contains the kind.
  */
 function kindOf({ plan }: SvgView, domain: number): string[] {
   const { name, level } = plan.model.domains[domain];
@@ -140,8 +140,8 @@ function label(
 }
 
 /**
- * Returns a badge with the letter that identifies a service in a blast radius. `lasts` highlights a sustained
- * outage.
+ * Returns a badge with `name`, the letter that identifies a service in a blast radius. The badge is
+ * highlighted if `lasts` is true, which marks a sustained outage.
  */
 export function serviceBadge(name: string, lasts: boolean): SvgBlock {
   return frame(text(name, "bold", 9), lasts ? "letter lasts" : "letter", 2);

@@ -1,6 +1,6 @@
 /**
- * Finds the default values that a scenario in the 0.1.0 format gets in the current release, by loading
- * minimal probe scenarios.
+ * Finds the current default values of the settings in the 0.1.0 scenario format, by loading minimal probe
+ * scenarios.
  */
 import { parse } from "yaml";
 import type { Platform } from "../../../catalog/platforms/index.ts";
@@ -43,8 +43,8 @@ const CLUSTER = "clusters.site";
 const UNCHANGED = "the default of 0.1.0";
 
 /**
- * Returns a function that looks up a platform's defaults for a path in the 0.1.0 scenario format. Its result
- * is empty if the path has no current equivalent.
+ * Returns a function that looks up a platform's defaults for a path in the 0.1.0 scenario format. That
+ * function returns an empty list if the path has no equivalent in the current format.
  */
 export function legacyDefaultsLookup(
   { name, storage }: Platform,

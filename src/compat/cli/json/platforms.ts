@@ -16,7 +16,7 @@ interface SettingEntry {
   readonly platforms?: readonly string[];
   readonly defaults?: readonly object[];
   /**
-   * The items that this option's default list had in release 0.1.0, if the list is now empty by default. They
+   * The default entries that this setting had in release 0.1.0, if its current default is an empty list. They
    * are printed after the current default and labeled with that release.
    */
   readonly withdrawn?: readonly object[];
@@ -37,8 +37,8 @@ export function withLegacyRecoveryMethods({ name, ...others }: Named): object {
 }
 
 /**
- * The settings, written as `parent.key`, whose default was a string in release 0.2.0 and is now a
- * distribution.
+ * The settings, written as `parent.key`, whose default is a distribution but must be printed as a string, for
+ * compatibility with release 0.2.0.
  */
 const TEXT_DEFAULTS = new Set(["recovery.diskTimeout", "stuck.repair"]);
 

@@ -89,7 +89,10 @@ function changeOf(context: ApplyContext, changes: readonly Change[], { index }: 
   );
 }
 
-/** Returns the bad changes that the key `maintenance.badPatch` of each 0.1.0 cluster describes. */
+/**
+ * Converts the key `maintenance.badPatch` of each 0.1.0 cluster to a `BadChange`, which is a defect that a
+ * rollout may carry.
+ */
 export function badChangesOf(context: ApplyContext, changes: readonly Change[]): BadChange[] {
   const { compilation } = context;
   return context.clusters.flatMap((cluster): BadChange[] => {

@@ -1,4 +1,7 @@
-/** Applies the costs of a 0.1.0 scenario, which are summed over `cost.period` instead of the horizon. */
+/**
+ * Builds the cost model of a 0.1.0 scenario, in which costs are summed over `cost.period` instead of the
+ * horizon.
+ */
 import type { Cost } from "../../../model/cost.ts";
 import type { ApplyContext } from "./context.ts";
 

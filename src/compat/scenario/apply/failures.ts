@@ -53,9 +53,9 @@ function amend(
 }
 
 /**
- * Merges the entries of `processGroups` with the keys `others` into the entry with the key `first`. Each
- * entry lists the failure processes of one host group that a common cause can trigger. After the merge, one
- * common cause can hit all host groups that inherit the same failure mode from their cluster.
+ * Merges entries of `processGroups`: the entries for the keys `others` are added to the entry for `first`.
+ * Each entry lists the failure processes of one host group that a common cause can trigger. After the merge,
+ * one common cause can hit all host groups that inherit the same failure mode from their cluster.
  */
 function join({ compilation: { processGroups } }: ApplyContext, [first, ...others]: readonly string[]): void {
   const joined = processGroups.get(first);

@@ -116,8 +116,8 @@ export function placesOf(
 }
 
 /**
- * Returns a mask with 1 for each host that a pinning rule's target list `to` includes by name, host group or
- * failure domain.
+ * Returns a mask with 1 for each host that the pinning rule allows. The rule's list `to` can name hosts, host
+ * groups and failure domains.
  */
 function allowedHosts(
   context: ApplyContext,

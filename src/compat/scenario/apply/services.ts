@@ -52,7 +52,10 @@ export function applyServices(context: ApplyContext, tenants: ReadonlyMap<string
   checkCycles(context);
 }
 
-/** Returns the instances of each group by its full name, and by its short name where that is unique. */
+/**
+ * Returns the instances of each group, keyed by the group's full name, and also by its name without the
+ * cluster prefix if that is unique.
+ */
 function groupsOf({ compilation: { groups }, instances }: ApplyContext): ComponentsByName {
   const short = indexComponentsByName(groups.map(({ name }) => [name.slice(name.indexOf("/") + 1)]));
   const members = (group: number) => instances.get(groups[group].name) ?? [];

@@ -77,9 +77,9 @@ const ofHost = {
 };
 
 /**
- * Returns a validator for a component's failures in a 0.1.0 scenario. It accepts the name of a data set of
- * published failure rates, or a map of failure modes, each checked by `whole`. A map that extends a data set
- * (key `from`) may have incomplete modes, so `partial` checks those instead.
+ * Returns the grammar rule for a component's `failures`: either the name of a data set of published failure
+ * rates, or a map of failure modes. The rule `whole` checks each mode. If the map extends a data set (key
+ * `from`), its modes may be incomplete, so the rule `partial` checks them instead.
  */
 function failures<T>(
   whole: GrammarRule<T>,

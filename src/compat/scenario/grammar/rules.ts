@@ -16,8 +16,8 @@ import { suggestion } from "../../../text/nearest.ts";
 import { isMap } from "../old.ts";
 
 /**
- * The result of checking a 0.1.0 scenario: its errors, and its keys that have no equivalent in the current
- * format.
+ * Collects the findings of checking a 0.1.0 scenario against the grammar: errors, keys to apply directly to
+ * the compiled model, and keys that are no longer simulated.
  */
 export class Checked {
   readonly reading = new ReadContext();
@@ -54,7 +54,7 @@ type FieldValues<F extends FieldRules, R extends keyof F> = { readonly [K in R]:
 
 interface Constraints<F, R> {
   readonly required?: readonly R[];
-  /** Exactly one key of each list must be given. */
+  /** Lists of alternative keys. A map in the scenario must contain exactly one key from each list. */
   readonly oneOf?: readonly (readonly (keyof F & string)[])[];
   /** Lists of mutually exclusive keys. A map in the scenario may contain at most one key from each list. */
   readonly exclusive?: readonly (readonly (keyof F & string)[])[];
@@ -215,8 +215,8 @@ export function section<
 }
 
 /**
- * Returns a rule for a map of user-named entries, such as clusters, whose keys `rule` has already classified
- * as translated, applied or removed.
+ * Returns a rule for a map of user-named entries, such as clusters, that each follow `rule`. The result
+ * counts as classified (translated, applied or removed), because `rule` already is.
  */
 export function sections<T>(rule: Classified<T>): Classified<Readonly<Record<string, T>>> {
   return classified(named(rule));

@@ -113,8 +113,8 @@ const script = list(
 const moment = either(isText, text, number(-Number.MAX_VALUE, Number.MAX_VALUE));
 
 /**
- * The grammar rule for a map from the names in an outage trace to components. Unlike names in a scenario, its
- * keys can contain any character.
+ * The grammar rule for the key `map` of an outage trace, which maps the trace's names to components. Unlike
+ * names in a scenario, the trace's names can contain any character.
  */
 const renaming: GrammarRule<Readonly<Record<string, string>>> = (written, path, checked) =>
   map(Object.fromEntries(Object.keys(mapOf(written)).map((key) => [key, text])))(

@@ -15,7 +15,7 @@ export const number = (least: number, most?: number): GrammarRule<number> =>
   scalar(current.number(least, most));
 export const word = <const W extends string>(...words: readonly W[]): GrammarRule<W> =>
   scalar(current.word(...words));
-/** Returns a rule for a number with a unit, such as a duration or a size, which it converts to SI units. */
+/** Returns a grammar rule that parses a number with a unit, such as a duration or a size, into SI units. */
 export const amount = (...kind: Parameters<typeof quantity>): GrammarRule<number> =>
   scalar(quantity(...kind));
 
@@ -40,7 +40,7 @@ export const name = refined(text, (value, _, path, checked) => {
   return value;
 });
 
-/** A clock rate such as `2.5GHz`, parsed into hertz. */
+/** The grammar rule for a clock rate such as `2.5GHz`. It returns the rate in hertz. */
 export const frequency = scalar({
   read: ({ written }): number => {
     const hertz = hertzOf(written);
@@ -114,7 +114,7 @@ const family = refined(
   (_, written, path, checked) => scalar(time)(timeOf(written), path, checked),
 );
 
-/** A distribution of durations, in seconds. */
+/** The grammar rule for a probability distribution of durations. The parsed durations are in seconds. */
 export const distribution: GrammarRule<Distribution> = either(
   isMap,
   (written, path, checked) => family(withoutRepetition(written as OldYamlMap), path, checked),

@@ -55,10 +55,16 @@ export class BadChanges implements Mechanism {
   private readonly badChangeOf: Int32Array;
   private readonly failTimer: number;
   private readonly afterStream: Int32Array;
-  /** The first in a block of timers, one per possible defect. Each is pending while its defect is dormant. */
+  /**
+   * The ID of the first in a block of timers, one per possible defect. Each timer activates its dormant
+   * defect when it fires.
+   */
   private readonly triggerTimer: number;
   private readonly dormantStream: Int32Array;
-  /** For each possible defect, its dormant time in the current rollout, in seconds, or 0 once triggered. */
+  /**
+   * For each possible defect, how long it stays dormant in the current rollout, in seconds. It is 0 if the
+   * defect is never dormant or has been triggered.
+   */
   private readonly dormantFor: Float64Array;
   /** For each entry of `victims.items`, 1 while its component has the dormant defect. */
   private readonly isCarrier: Uint8Array;
@@ -164,7 +170,7 @@ export class BadChanges implements Mechanism {
       else if (dormantFor < Infinity) {
         this.isCarrier[victim] = 1;
         const timer = this.triggerTimer + badChange;
-        // Two rollouts with the same dormant defect share the trigger of the first.
+        // If an earlier rollout already scheduled the trigger of this dormant defect, keep that trigger time.
         if (!queue.isPending(timer)) queue.schedule(timer, queue.now + dormantFor);
       }
     }

@@ -1,6 +1,6 @@
 /**
- * Requests the migration of one instance off a draining host, and applies the platform's conditions for such
- * a migration.
+ * Requests the migration of one instance off a draining host, after checking that the platform allows the
+ * move and that a target host is available.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
@@ -43,7 +43,8 @@ export class DrainMoves {
   }
 
   /**
-   * Requests a migration of `instance` unless it is already migrating. Returns the obstacle, if there is one.
+   * Requests a migration of `instance` unless it is already migrating. Returns the obstacle that prevents the
+   * migration, or undefined if there is none.
    */
   migrate(instance: number): Obstacle | undefined {
     const { migrations, placement, races, lostTargets, unschedulable } = this.deps;
@@ -66,9 +67,9 @@ export class DrainMoves {
   }
 
   /**
-   * Lets `instance` occupy a migration slot if no host can take it, as a KubeVirt migration does until it
-   * times out. A drain calls this before it requests any migration. That assumes the slowest case, because
-   * KubeVirt starts migrations in no fixed order.
+   * If no host can take `instance`, makes it occupy a migration slot, as a KubeVirt migration does until it
+   * times out. KubeVirt starts migrations in no fixed order, so a drain assumes the slowest order by calling
+   * this before it requests any migration.
    */
   holdSlotIfUnschedulable(instance: number): void {
     const { migrations, placement, preemptions, lostTargets, unschedulable } = this.deps;
@@ -77,7 +78,7 @@ export class DrainMoves {
     if (preemptions.find(instance, DEFAULT_PLACEMENT) === undefined) unschedulable.begin(instance);
   }
 
-  /** Withdraws the migration of `instance` unless it is under way. */
+  /** Cancels the migration request of `instance`, unless the migration has already started. */
   cancel(instance: number): void {
     this.deps.migrations.cancelQueued(instance);
     this.deps.unschedulable.end(instance);

@@ -1,5 +1,6 @@
 /**
- * Selects the instances that a drain migrates before the others, which could take the room that they need.
+ * Selects the instances that a drain must migrate first, before other instances use up the capacity that they
+ * need on the target hosts.
  */
 import { RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
@@ -7,10 +8,10 @@ import { DEFAULT_PLACEMENT } from "../placement/options.ts";
 import type { Placement } from "../placement/placement.ts";
 
 /**
- * Returns the running instances of `host` that migrate before the others. Normally those are the members of
- * affinity groups. A planned drain orders all instances: those with the fewest possible targets first, and
- * among them the largest. A drain is planned if the platform checks the memory in use, or if `whatif` tries
- * the best order.
+ * Returns the running instances of `host` that a drain migrates first. Normally these are the members of
+ * affinity groups. If the cluster has a `usedMemoryLimit`, or if `whatif` tries the best order, all running
+ * instances are returned instead. They are sorted by fewest possible target hosts, and then by largest
+ * memory.
  */
 export function firstToMigrate({ model, state }: Context, placement: Placement, host: number): number[] {
   const { hosts, usedMemoryLimit } = model.clusters[model.hosts[host].cluster];

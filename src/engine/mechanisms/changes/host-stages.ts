@@ -1,11 +1,11 @@
 /**
- * Runs the steps of a rollout that update hosts, by handing each host in turn to `Maintenance`. No drain
- * starts outside the change's maintenance window, or while the management plane is down, the cluster is
- * degraded, admission control cannot spare the host, or the datastore is waiting for replicas. A cluster runs
- * one such step at a time, and other changes wait. The hosts of a step are taken by their random rank, so the
- * order in which the scenario lists them does not matter.
- * Event handlers here only schedule a timer for the same instant. This class therefore never acts in the
- * middle of another module's update, and it handles simultaneous events in one pass.
+ * Runs the rollout stages that update hosts, by handing each host in turn to `Maintenance`. No drain starts
+ * outside the change's maintenance window, or while the management plane is down, the cluster is degraded,
+ * admission control cannot spare the host, or the datastore is waiting for replicas. A cluster runs one such
+ * stage at a time, and other changes wait. Hosts are drained in a random order, so their order in the
+ * scenario does not matter. Event handlers here only schedule a timer for the same instant. This class
+ * therefore never acts in the middle of another module's update, and it handles simultaneous events in one
+ * pass.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { nextTimeWithinHours } from "../../../model/hours.ts";
@@ -45,8 +45,8 @@ export class HostStages implements Mechanism, StageRunner {
    */
   private readonly awaited: Int32Array;
   /**
-   * For each planned change, how many hosts in the batch now being rolled out have had their maintenance
-   * started or skipped.
+   * For each change, the number of hosts in the current rollout stage whose maintenance has been started or
+   * skipped.
    */
   private readonly begun: Int32Array;
   private readonly waits: RolloutWaits;
@@ -90,8 +90,8 @@ export class HostStages implements Mechanism, StageRunner {
   }
 
   /**
-   * Stops the rollout `change` from working on any more of its current group of hosts. Hosts that are already
-   * out of service finish their maintenance, and hosts that are draining stay in service.
+   * Stops the current rollout stage of `change` from starting on further hosts. Hosts that are already out of
+   * service finish their maintenance. Drains are canceled, and those hosts stay in service.
    */
   stopStage(change: number): void {
     const hosts = this.hostsOf(change);
@@ -105,8 +105,8 @@ export class HostStages implements Mechanism, StageRunner {
   }
 
   /**
-   * Handles a host that could not be drained. On some platforms, a rollout that updates one host at a time
-   * then skips the remaining hosts in the current step of its plan.
+   * Handles a host that could not be drained. If the cluster's policy has `stopsWhenBlocked` and the rollout
+   * updates one host at a time, the remaining hosts of the current stage are skipped too.
    */
   hostSkipped(host: number): void {
     const { hosts, clusters, changes } = this.context.model;
@@ -121,7 +121,10 @@ export class HostStages implements Mechanism, StageRunner {
     return this.change[cluster] !== NONE;
   }
 
-  /** Returns whether a rollout to the hosts of `cluster` is under way and not waiting for its window. */
+  /**
+   * Returns whether a rollout is updating the hosts of `cluster`. A rollout that is only waiting for its
+   * maintenance window does not count.
+   */
   isUpgrading(cluster: number): boolean {
     if (!this.isAtWorkIn(cluster)) return false;
     const { model, engine } = this.context;
@@ -156,7 +159,7 @@ export class HostStages implements Mechanism, StageRunner {
 
   /**
    * Continues rolling maintenance in `cluster` by draining as many further hosts as are allowed now. After
-   * the last host is done, ends this step of the rollout.
+   * the last host is done, ends the rollout stage.
    */
   private next(cluster: number): void {
     const change = this.change[cluster];
@@ -195,8 +198,8 @@ export class HostStages implements Mechanism, StageRunner {
     if (!state.isManaged(cluster)) return NO_MANAGEMENT;
     if (model.clusters[cluster].maintenance.pauseWhenDegraded && this.isDegraded(cluster))
       return COMPONENT_DOWN;
-    // Admission control does not apply to a host that is down or disconnected, because `maintain` skips such
-    // a host.
+    // Skip the storage and admission checks for a host that accepts no new instances, as when it is down or
+    // disconnected, because `maintain` skips such a host.
     if (!state.isOpen(host)) return undefined;
     if (!volumes.areWholeFor(host)) return REPLICAS_NEEDED;
     if (!admission.admitsWithout(host)) return CAPACITY_NEEDED;

@@ -1,6 +1,6 @@
 /**
- * Requests for the maintenance of single hosts, from a script or a user. Like the rollout of a change, a
- * request waits without a time limit while admission control cannot spare its host.
+ * Handles requests from a script or a user to put one host into maintenance. Like a rollout, a request waits
+ * without a time limit while admission control cannot spare the host.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { ShortLists } from "../../../kernel/short-lists.ts";
@@ -16,11 +16,17 @@ export class MaintenanceRequests implements Mechanism {
   private readonly maintenance: Maintenance;
   private readonly admission: AdmissionControl;
   private readonly retryTimer: number;
-  /** For each cluster, the hosts whose requests wait. */
+  /** For each cluster, the hosts whose maintenance requests are waiting for admission control. */
   private readonly waiting: ShortLists;
-  /** For each host with a waiting request, the requested duration of the work in seconds, or 0. */
+  /**
+   * For each host with a waiting request, the requested duration of the work in seconds, or 0 for the default
+   * duration.
+   */
   private readonly work: Float64Array;
-  /** For each host, the incident of its waiting request plus one, or 0 if it has none. */
+  /**
+   * For each host, 1 plus the incident number of its waiting request, so that 0 means that no request is
+   * waiting.
+   */
   private readonly incident: Int32Array;
 
   constructor(context: Context, maintenance: Maintenance, admission: AdmissionControl) {
@@ -29,7 +35,8 @@ export class MaintenanceRequests implements Mechanism {
     this.admission = admission;
     const { clusters, hosts } = context.model;
     const { arrays, timers } = context.engine;
-    // Only admission control makes a request wait, so other models need no state for each host.
+    // Only admission control makes a request wait, so a model without admission control needs no per-host
+    // state.
     const count = clusters.some(({ admission: { policy } }) => policy !== "none") ? hosts.length : 0;
     this.retryTimer = timers.block(clusters.length, (cluster) => this.retry(cluster));
     this.waiting = new ShortLists(arrays, clusters.length, count);
@@ -60,8 +67,8 @@ export class MaintenanceRequests implements Mechanism {
   }
 
   /**
-   * Returns whether admission control lets the maintenance of the host begin now. It always does for a host
-   * that is out of service, because `maintain` skips such a host.
+   * Returns whether admission control lets the maintenance of `host` begin now. The result is always true for
+   * a host that accepts no new instances, because `maintain` skips such a host.
    */
   private mayBegin(host: number): boolean {
     return !this.context.state.isOpen(host) || this.admission.admitsWithout(host);

@@ -61,7 +61,10 @@ export class Maintenance implements Mechanism {
    * the maintenance, or `NONE`.
    */
   private readonly change: Int32Array;
-  /** For each host in maintenance, the duration that a script has set for the work, in seconds, or 0. */
+  /**
+   * For each host in maintenance, the duration that a script has set for the work, in seconds, or 0 for the
+   * default duration.
+   */
   private readonly scriptedWork: Float64Array;
   /** For each host, its maintenance stage: `IDLE`, `DRAINING` or `WORK`. */
   private readonly stage: Uint8Array;
@@ -110,9 +113,10 @@ export class Maintenance implements Mechanism {
   }
 
   /**
-   * Starts draining `host` for maintenance, unless it is down, disconnected or already in maintenance.
-   * `change` is the index of the planned change, such as patching, and defaults to the first one that updates
-   * hosts of this cluster. A nonzero `work` overrides the duration of the maintenance, in seconds.
+   * Starts draining `host` for maintenance, unless it is already in maintenance or accepts no new instances,
+   * as when it is down or disabled. `change` is the index of the planned change, such as patching, and
+   * defaults to the first one that updates hosts of this cluster. A nonzero `work` overrides the duration of
+   * the maintenance, in seconds.
    */
   maintain(host: number, change = this.defaultChange(host), work = 0): void {
     if (this.stage[host] !== IDLE || !this.context.state.isOpen(host)) return;
@@ -177,7 +181,10 @@ export class Maintenance implements Mechanism {
     this.wakeHosts(state.clusterOf(instance));
   }
 
-  /** Ends the retry delay of the drain that `instance` has blocked, because its obstacle is gone. */
+  /**
+   * Retries the drain of the host of `instance` at once, without waiting for the retry delay, because the
+   * instance no longer blocks it.
+   */
   instanceUnblocked(instance: number): void {
     const host = this.context.state.hostOf[instance];
     if (host === NONE || this.stage[host] !== DRAINING) return;
@@ -358,8 +365,8 @@ export class Maintenance implements Mechanism {
       if (obstacle !== NONE) events.drainGivenUp(host, obstacle, this.blocker[host], true);
       this.powerOffRest(host);
     } else {
-      // If the policy allows powering off the instances, the only remaining obstacle is that the datastore
-      // needs this host's replicas.
+      // If the policy allows powering off instances, this branch is reached only because the datastore needs
+      // this host's replicas. Record that as the obstacle.
       if (this.powersOff(host)) this.block(host, REPLICAS_NEEDED, host);
       events.drainGivenUp(host, this.obstacle[host] as Obstacle, this.blocker[host], false);
       events.hostSkipped(host);

@@ -18,19 +18,19 @@ export type ObstacleName = (typeof OBSTACLES)[number];
 /** A reason why a drain is blocked or a rollout waits, as an index into `OBSTACLES`. */
 export type Obstacle = 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11;
 export const NOT_MIGRATABLE = 0;
-/** The obstacle to a drain when no host can accept an instance that must migrate. */
+/** A drain is blocked because no host can accept an instance that must migrate. */
 export const NO_TARGET = 1;
 export const MIGRATION_FAILED = 2;
 export const NO_MANAGEMENT = 3;
-/** The obstacle when the datastore cannot spare the replicas on the host. */
+/** A drain or rollout is blocked because the datastore cannot spare the replicas on the host. */
 export const REPLICAS_NEEDED = 4;
 export const COMPONENT_DOWN = 5;
-/** The obstacle when admission control cannot spare the host's capacity. */
+/** A drain or rollout is blocked because admission control cannot spare the host's capacity. */
 export const CAPACITY_NEEDED = 6;
-/** The obstacle when a pod disruption budget allows no further eviction. */
+/** A drain is blocked because a pod disruption budget allows no further eviction. */
 export const BUDGET_EXHAUSTED = 7;
 export const POD_TERMINATING = 8;
 export const POD_UNSCHEDULABLE = 9;
 export const POD_UNREADY = 10;
-/** The obstacle when the agent that would migrate an instance off its host is dead. */
+/** A drain is blocked because the host's agent, which would migrate its instances, is dead. */
 export const NO_AGENT = 11;

@@ -1,6 +1,7 @@
 /**
- * Operator errors during a change. Either the component that was worked on fails to come back, or the
- * operator works on the wrong component, which fails when the work begins. Each error is a separate incident.
+ * Simulates operator errors during a planned change. Either the component that was worked on fails to come
+ * back, or the operator works on the wrong component, which fails when the work begins. Each error is a
+ * separate incident.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -66,7 +67,7 @@ export class OperatorErrors implements Mechanism {
     else queue.schedule(this.timer + error, queue.now + delay);
   }
 
-  /** Returns whether an operator error has occurred whose failure is still pending. */
+  /** Returns whether an operator error has been made but its delayed failure has not occurred yet. */
   hasUnfinishedWork(isIncluded: PartFilter): boolean {
     const { model, engine, parts } = this.context;
     return model.operatorErrors.some(

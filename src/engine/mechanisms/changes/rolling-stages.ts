@@ -127,7 +127,7 @@ export class RollingStages implements Mechanism, StageRunner {
   }
 
   /**
-   * Starts updating the next component in the rollout's current batch if allowed, or ends the batch once all
+   * Starts updating the next component of the current rollout stage if allowed, or ends the stage once all
    * are done. Only one update starts per simulation event, so that each has a separate chance of an operator
    * error.
    */
@@ -166,8 +166,8 @@ export class RollingStages implements Mechanism, StageRunner {
   }
 
   /**
-   * Starts draining the Kubernetes nodes among the next `count` instances of the stage, and updates the first
-   * of those instances once it may be stopped. The rollout skips that instance if its drain times out.
+   * Starts draining the Kubernetes nodes among the next `count` instances of the stage. The first of those
+   * instances is updated once it may be stopped, or skipped if its drain times out.
    */
   private beginAfterDrain(change: number, drains: PlannedDrains, count: number): void {
     const { model, parts, events } = this.context;
@@ -189,7 +189,10 @@ export class RollingStages implements Mechanism, StageRunner {
     }
   }
 
-  /** Announces that the rollout waits for a component that it did not take down itself. */
+  /**
+   * Records that the rollout of `change` is waiting for a down component that the rollout did not take down
+   * itself.
+   */
   private wait(change: number): void {
     if (this.waits.isWaitingFor(change, COMPONENT_DOWN)) return;
     const { model, parts } = this.context;

@@ -8,9 +8,9 @@ import type { Obstacle } from "./obstacles.ts";
 
 export class RolloutWaits {
   private readonly context: Context;
-  /** For each change, the obstacle that its rollout is waiting for, or `NONE`. */
+  /** For each change, the obstacle that is blocking its rollout, or `NONE`. */
   private readonly obstacle: Int32Array;
-  /** For each change whose rollout is waiting, the component or cluster that it will update next. */
+  /** For each change, the component or cluster that its blocked rollout is waiting to update. */
   private readonly target: Int32Array;
 
   constructor(context: Context) {

@@ -13,10 +13,7 @@ import type { Context, Mechanism } from "../context.ts";
  */
 export interface StageRunner {
   beginStage(change: number, stage: number): void;
-  /**
-   * Stops one stage of a rollout (a group of components that are changed together) from starting on further
-   * components. Work in progress is completed.
-   */
+  /** Stops a rollout stage from starting work on further components. Work in progress is completed. */
   stopStage(change: number, stage: number): void;
 }
 
@@ -104,7 +101,7 @@ export class Rollouts implements Mechanism {
     this.isStopped[change] = 0;
     this.stage[change] = 0;
     events.rolloutBegan(change);
-    // Start the rollout's first step from a zero-delay timer, so that it runs after the random draws that
+    // Start the rollout's first stage from a zero-delay timer, so that it runs after the random draws that
     // decide whether this rollout is defective.
     queue.schedule(this.stageTimer + change, queue.now);
   }

@@ -5,10 +5,10 @@ import type { Parts } from "../../../model/parts.ts";
 import { needsByPart } from "../../../model/structure/needs.ts";
 
 /**
- * Returns the components that count toward the `atOnce` limit, by change and stage. They are the stage's
- * targets, all instances in a target's group, and the components of the same kind that are redundant with a
- * target in some k-of-n requirement. A canary that is still down from an earlier stage therefore delays the
- * rollout.
+ * Returns, by change and stage, the components that count toward the `atOnce` limit when they are down. These
+ * are the stage's targets, all instances in a target's group, and components of the same kind that can
+ * replace a target in a k-of-n requirement. A canary that is still down from an earlier stage therefore
+ * delays the rollout.
  */
 export function peersByStage(model: Model, parts: Parts): ReadonlySet<number>[][] {
   const needs = needsByPart(model, parts);

@@ -38,7 +38,7 @@ export class Demand implements Mechanism {
   private readonly unmet: Float64Array;
   /**
    * The CPU demand of each cluster in its last `demandChanged` event, in cores. `reportedUnmet` holds the
-   * portion that was unmet.
+   * unmet demand in that event.
    */
   private readonly reportedDemanded: Float64Array;
   private readonly reportedUnmet: Float64Array;
@@ -119,7 +119,10 @@ export class Demand implements Mechanism {
     return this.unmetOn[host] > 0;
   }
 
-  /** Returns whether `host` is overloaded once the demand of `instance`, which has just started, is added. */
+  /**
+   * Returns whether `host` would be overloaded if the demand of `instance`, which has just started, were
+   * added to it.
+   */
   wouldOverload(instance: number, host: number): boolean {
     const { cluster } = this.context.model.hosts[host];
     if (!this.forecast.hasDemand(cluster)) return false;
@@ -228,7 +231,10 @@ export class Demand implements Mechanism {
     this.wasWoken[cluster] = 0;
   }
 
-  /** Returns whether a host of `cluster` may lack CPU at some hour. */
+  /**
+   * Returns whether any host of `cluster` has unmet CPU demand or could have some in a later hour. It is
+   * always false if the cluster does not simulate overload.
+   */
   isAnyAtRisk(cluster: number): boolean {
     if (this.context.model.clusters[cluster].overload === undefined) return false;
     return this.unmet[cluster] > 0 || this.hosts[cluster].some((host) => this.hostClaims.mayLackCpu(host));
@@ -272,7 +278,10 @@ export class Demand implements Mechanism {
     this.report(cluster);
   }
 
-  /** Recomputes the unmet CPU demand of `host` in the rare case that the host is or was overloaded. */
+  /**
+   * Recomputes the unmet CPU demand of `host` and its cluster, and emits `cpuContended`. Does nothing in the
+   * usual case that the host neither is nor was overloaded.
+   */
   private hostChanged(host: number, cluster: number): void {
     const excess = this.demandOn[host] - this.cores[host];
     const unmet = excess > ROUNDING ? excess : 0;

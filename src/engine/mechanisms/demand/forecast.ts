@@ -96,7 +96,8 @@ export class DemandForecast {
     this.instanceJournal.changing(instance);
     this.countedOn[instance] = host;
     const next = this.steps[cluster] + 1;
-    // A cluster with constant demand reads its hourly values only once, at the start.
+    // Skip the update in the last hour of the day, or if demand is constant. A cluster with constant demand
+    // reads its hourly values only once, at the start.
     if (!this.varies(cluster) || next % STEPS_PER_DAY === 0) return;
     if (source !== NONE)
       this.profiles.addRestOfDay(instance, next, -1, this.hourly, this.writableRow(source));
@@ -122,8 +123,8 @@ export class DemandForecast {
   }
 
   /**
-   * Returns the offset in `hourly` of the CPU demand values of `host`, for writing. It first backs them up,
-   * so that the simulation can be rewound.
+   * Saves the row of `host` in `hourly` to the undo log, so that changes to it can be rolled back, and
+   * returns the row's offset.
    */
   private writableRow(host: number): number {
     this.journal.changing(host >> ROW_SHIFT);

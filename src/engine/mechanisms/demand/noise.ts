@@ -12,8 +12,8 @@ import { Streams } from "../../../kernel/streams.ts";
 import type { DemandProfile } from "../../../model/instances.ts";
 
 /**
- * The length of the circular noise series, in hours (7.5 years). Its autocorrelations are accurate to about
- * 0.01.
+ * The length of the circular noise series, in hours (7.5 years). At this length, the series' autocorrelations
+ * match the intended values to about 0.01.
  */
 export const SERIES_HOURS = 1 << 16;
 

@@ -23,8 +23,8 @@ const STEPS = STEPS_PER_DAY;
 const MASK = SERIES_HOURS - 1;
 
 /**
- * The array length of a series of random hourly variations in demand. The first day is repeated at the end,
- * so that any 24 hours can be read as one contiguous slice.
+ * The number of elements that one series takes in the array `noise`. The series' first day is repeated at its
+ * end, so that any 24 hours can be read as one contiguous slice.
  */
 const PADDED_LENGTH = SERIES_HOURS + STEPS;
 /**
@@ -48,7 +48,7 @@ export class DemandProfiles {
    * starts. Instance groups with equal vCPUs and demand settings share a profile.
    */
   private readonly seriesStart: Int32Array;
-  /** For each demand profile, its vCPUs, which cap the demand. */
+  /** For each demand profile, the number of vCPUs per instance, which is the upper limit of its demand. */
   private readonly maxCores: Float64Array;
   /** 1 for each demand profile whose noise can push the demand above its vCPUs. */
   private readonly isCapped: Uint8Array;
@@ -56,7 +56,10 @@ export class DemandProfiles {
   private readonly baseDemand: Float64Array;
   /** The demand profile of each instance. */
   private readonly profile: Int32Array;
-  /** The random stream of each instance, or -1 if its demand has no noise. */
+  /**
+   * For each instance, the random stream that draws its offset into the noise series, or -1 if its demand has
+   * no noise.
+   */
   private readonly stream: Int32Array;
   /** Each instance's random offset into its circular noise series at time 0. */
   private readonly offset: Int32Array;
@@ -92,16 +95,15 @@ export class DemandProfiles {
     this.stream = Int32Array.from(instances, ({ name, group }) =>
       model.groups[group].demand.noise > 0 ? engine.stream(`${name}|demand`) : NONE,
     );
-    // Snapshots need not copy the offsets, because the offsets never change after the first snapshot. They
-    // are allocated from a journal only because snapshots skip journaled arrays, and the journal's undo
-    // feature is unused.
+    // The offsets never change after the first snapshot, so snapshots need not copy them. Allocating them
+    // from a journal makes snapshots skip them. The journal's undo log is not used.
     this.offset = engine.arrays.journal(instances.length).int32();
     this.noiseAt = new Int32Array(instances.length);
   }
 
   /**
-   * Prepares a new replication. Each instance reads the noise in its CPU demand from an hourly series, and
-   * this picks a random hour of that series to start from.
+   * Draws, for a new replication, the random hour at which each instance starts reading its series of CPU
+   * demand noise.
    */
   start(): void {
     const { streams } = this.context.engine;
@@ -198,7 +200,7 @@ export class DemandProfiles {
 
 /**
  * Returns the noise-free CPU demand of an instance in each hour of the day, in cores. The values are rounded
- * to so few bits that multiplying them by a noise factor causes no floating-point rounding error.
+ * coarsely enough that multiplying them by a noise factor is exact in floating point.
  */
 function baseDay({ cpu, demand }: InstanceGroup): number[] {
   return Array.from({ length: STEPS }, (_, step) => {

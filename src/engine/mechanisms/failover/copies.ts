@@ -1,7 +1,7 @@
 /**
- * The copies of one service's data: those of its primary and standbys, which are called members, and its
- * backup. A service without a `primary` has itself as its only member. This class knows where the members
- * are, what they can reach and how old their data is. role.ts decides which of them serves.
+ * Tracks the copies of one service's data. Its primary and each standby (the members) hold a copy, and so
+ * does its backup. A service without a `primary` is its own only member. This class knows where the members
+ * are, what they can reach and how old their data is. role.ts decides which member serves.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { locksNeededByPrimary, type ServiceData } from "../../../model/service-data.ts";
@@ -26,13 +26,16 @@ export class DataCopies {
   readonly members: readonly number[];
   /** For each member, the components that it consists of. */
   readonly partsOf: readonly (readonly number[])[];
-  /** For each service or quorum that a failover needs, the components that it consists of, itself first. */
+  /**
+   * One list of component indices for each service or quorum that a failover needs. A list starts with that
+   * service or quorum, followed by its components.
+   */
   readonly needs: readonly (readonly number[])[];
   /** The recovery points of the members, followed by that of the backup. */
   readonly points: RecoveryPoints;
   /**
-   * For each service or quorum that the primary needs in order to keep serving, such as its lock store, the
-   * components that it consists of, itself first.
+   * The services and quorums that the primary needs in order to keep serving, such as its lock store, in the
+   * same format as `needs`.
    */
   readonly locks: readonly (readonly number[])[];
   readonly backup: number;
@@ -108,12 +111,15 @@ export class DataCopies {
     return map === undefined || !map.isPartitioned || map.reaches(this.siteOf(a), this.siteOf(b));
   }
 
-  /** Returns whether everything that a failover needs is up, and `member` can reach it. */
+  /**
+   * Returns whether every entry of `needs` is up and reachable from `member`. By default, these are the
+   * services and quorums that a failover needs.
+   */
   hasNeeds(member: number, needs = this.needs): boolean {
     return needs.every((parts) => this.deps.isUp(parts[0]) && this.reachesNeed(member, parts));
   }
 
-  /** Returns whether a machine of `member` runs, but has lost its network. */
+  /** Returns whether any host or instance of `member` is running, but cut off from the network. */
   isIsolated(member: number): boolean {
     const { state, parts } = this.context;
     return this.partsOf[member].some((part) => {
@@ -142,7 +148,10 @@ export class DataCopies {
     return best;
   }
 
-  /** Returns whether `part` is up, or would be if its site or its VM's site were not cut off. */
+  /**
+   * Returns whether `part` is up, or is down only because a partition has cut off its site (for a nested
+   * host, the site of its VM).
+   */
   private runsWithoutNetwork(part: number): boolean {
     const { model, state, parts } = this.context;
     if (this.deps.isUp(part)) return true;
@@ -190,8 +199,8 @@ export class DataCopies {
   }
 
   /**
-   * Returns the site of `member` as a bit mask. For a member that consists of several components, this is the
-   * site of the first one that is up and has a site. If none is up, it is that of the first one with a site.
+   * Returns the site of `member` as a bit mask. Among the member's components that have a site, it uses the
+   * first that is up, or the first of all if none is up.
    */
   private siteOf(member: number): number {
     const { partitions, isUp } = this.deps;

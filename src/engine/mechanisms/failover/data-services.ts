@@ -104,7 +104,10 @@ export class DataServices implements Mechanism {
     this.writesLostIn(this.context.parts.firstQuorum + quorum, seconds, "failover");
   }
 
-  /** Passes a loss of writes in the component `part` on to the services with data that need it directly. */
+  /**
+   * Passes a loss of writes in the component `part` on to each service that has data and directly requires
+   * `part`.
+   */
   private writesLostIn(part: number, seconds: number, recovery: LossyRecovery): void {
     const { model, parts } = this.context;
     for (const role of this.rolesOf[part]) {
@@ -117,7 +120,8 @@ export class DataServices implements Mechanism {
   }
 
   private update(role: number): void {
-    // Every role must see the lost data of a shared component before that component counts as refilled.
+    // Let every role mark its empty members first. Roles can share a component, and `refill` erases the
+    // record that it lost its data.
     if (this.holders.isAnyWiped(this.watched)) {
       for (const { copies } of this.roles) copies.findEmpty();
       this.holders.refill(this.watched);

@@ -6,8 +6,8 @@ import type { Context } from "../context.ts";
 import type { IsUp } from "../is-up.ts";
 
 /**
- * The values of `DataHolders.wiped`. `WIPED_AND_RESTORING` is for data that a datastore or quorum group
- * restores by itself once it has hosts.
+ * The values of `DataHolders.wiped`. `WIPED_AND_RESTORING` means that the data is lost, but its datastore or
+ * quorum group will restore it automatically once hosts are available.
  */
 const INTACT = 0;
 const WIPED = 1;
@@ -53,9 +53,9 @@ export class DataHolders {
   }
 
   /**
-   * Returns whether the data of `part` is gone. A service has lost its data if one of its requirements has
-   * fewer components with data than it needs. Ephemeral instances, and services that look after their own
-   * data, do not count.
+   * Returns whether the data of `part` is gone. A service has lost its data if any of its requirements has
+   * too few components that still have data. Ephemeral instances, and services that manage their own data,
+   * never count as having lost it.
    */
   isGone(part: number): boolean {
     const { model, state, parts } = this.context;
@@ -70,8 +70,8 @@ export class DataHolders {
   }
 
   /**
-   * Returns whether one of `parts` is being restored by its datastore or quorum, which has somewhere to
-   * write.
+   * Returns whether a datastore or quorum group is restoring any of `parts`. That requires a serving host in
+   * the cluster and, for mirrored storage, an array that is up.
    */
   isAnyRestoring(parts: readonly number[]): boolean {
     const { model, state } = this.context;
@@ -87,7 +87,9 @@ export class DataHolders {
     return store?.kind !== "mirrored" || store.arrays.some((array) => this.isUp(parts.firstDomain + array));
   }
 
-  /** Returns the cluster of the first host or instance among `among`, or the model's first cluster. */
+  /**
+   * Returns the cluster of the first host or instance in `among`, or cluster 0 if the list contains neither.
+   */
   clusterOf(among: readonly number[]): number {
     const { model, state, parts } = this.context;
     const part = among.find((each) => each < parts.firstDomain) ?? NONE;

@@ -44,7 +44,10 @@ export class LaggingVolumes {
     this.points.start();
   }
 
-  /** Starts and stops the transfers after replicas have become reachable or unreachable. */
+  /**
+   * Starts or stops the replication of each volume, which runs only while at least two of its replicas are
+   * serving.
+   */
   replicasChanged(): void {
     const { replicas } = this.volumes;
     const { firstReplica, firstWitness } = replicas.sets;

@@ -11,7 +11,10 @@ export class LostWritesAnnouncer {
   /** For each service, the services that require it. */
   private readonly dependents: readonly (readonly number[])[];
   private readonly forward: LossForwarder;
-  /** For each service, the incident of its latest loss and the size of that loss in seconds. */
+  /**
+   * For each service, the incident in which it last lost writes. `seconds` holds how many seconds of writes
+   * it lost.
+   */
   private readonly incident: Int32Array;
   private readonly seconds: Float64Array;
 

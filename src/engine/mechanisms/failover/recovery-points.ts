@@ -24,11 +24,17 @@ export class RecoveryPoints {
   private readonly streams: Int32Array;
   /** For each copy, the time at which its stream started, in seconds. */
   private readonly since: Float64Array;
-  /** For each copy, the time of the last write that it had when its stream last stopped, in seconds. */
+  /**
+   * For each copy, its recovery point when its stream last stopped: the time, in seconds, of the newest write
+   * that it held.
+   */
   private readonly point: Float64Array;
   /** For each copy, the time at which its stream last stopped, in seconds. */
   private readonly stopped: Float64Array;
-  /** For each periodic copy, the time of one of its transfers, in seconds. */
+  /**
+   * For each periodic copy, the offset of its transfer schedule, in seconds. Transfers occur at this time
+   * plus multiples of the interval.
+   */
   private readonly phase: Float64Array;
 
   constructor(engine: Engine, specs: readonly CopySpec[]) {
@@ -69,7 +75,10 @@ export class RecoveryPoints {
     this.point[copy] = this.stopped[copy] = this.engine.queue.now;
   }
 
-  /** Returns the time until which the stream of `copy` has run, in seconds. */
+  /**
+   * Returns the time, in seconds, at which the stream of `copy` stopped, or the current time if it is still
+   * running.
+   */
   ranUntil(copy: number): number {
     return this.isRunning(copy) ? this.engine.queue.now : this.stopped[copy];
   }

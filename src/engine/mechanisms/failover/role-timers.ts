@@ -15,7 +15,7 @@ export const FAILBACK_TIMER = 3;
  * split brain.
  */
 export const SPLIT_BRAIN_TIMER = 4;
-/** Fires when an empty standby has copied the data. */
+/** Fires when an empty standby has finished copying the data from the primary. */
 export const STANDBY_REFILL_TIMER = 5;
 /** Stops a former primary that still runs, but is cut off. */
 export const ISOLATION_TIMER = 6;

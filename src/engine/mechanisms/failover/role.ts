@@ -1,7 +1,8 @@
 /**
- * Moves the primary role of one service. The service is down while no member holds the role. A primary that
- * returns before a standby has been promoted resumes, and nothing is lost. A promotion loses the writes that
- * had not reached the standby, and a restore those since the last backup. A planned move loses nothing.
+ * Simulates which member of a service holds the primary role. The service is down while no member holds it.
+ * If the primary returns before a standby is promoted, it resumes and nothing is lost. A promotion loses the
+ * writes that had not reached the standby. A restore loses all writes since the last backup. A switchover
+ * loses nothing.
  */
 import type { Distribution } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -52,11 +53,13 @@ const HOLDER = 0;
 const STAGE = 1;
 const WAIT = 2;
 const INCIDENT = 3;
-/** The member to which the role moves in a planned way, or -1. */
+/** The member that a planned switchover moves the role to, or -1. */
 const TARGET = 4;
 /** The member that was last announced as the primary. */
 const ANNOUNCED = 5;
-/** The index in `LOSSY_RECOVERIES` of the recovery that caused `OWN_LOSS`. */
+/**
+ * The kind of recovery that discarded the writes counted in `OWN_LOSS`, as an index into `LOSSY_RECOVERIES`.
+ */
 const OWN_RECOVERY = 6;
 /** 1 if the primary has stopped itself because it lost its leader lock, and has not restarted yet. */
 const HAS_STOPPED = 7;
@@ -70,7 +73,10 @@ const LAST_WRITE = 0;
 const UNLOCKED = 1;
 const STOPPING = 2;
 const CALLED = 3;
-/** The writes that the lost primary has discarded in its own recovery, in seconds. */
+/**
+ * The seconds of writes that the primary discarded during its own recovery. They count as lost only if it
+ * keeps or resumes the role.
+ */
 const OWN_LOSS = 4;
 /** The time at which the database of the primary last failed on a working node. */
 const DATABASE_FAILED = 5;
@@ -92,7 +98,10 @@ export class PrimaryRole {
   private readonly integers: Int32Array;
   private readonly times: Float64Array;
 
-  /** Creates the role of `data`. `timer` is the first of its `ROLE_TIMERS` timers. */
+  /**
+   * Creates the primary role of the service that `data` describes. `timer` is the index of the first timer in
+   * the role's block of timers.
+   */
   constructor(context: Context, deps: RoleDependencies, data: ServiceData, timer: number) {
     this.context = context;
     this.deps = deps;
@@ -125,7 +134,10 @@ export class PrimaryRole {
     this.update();
   }
 
-  /** Returns whether the service has fewer good copies than usual, or its role is yet to move. */
+  /**
+   * Returns whether the service is still recovering: it has no primary, a failback is pending, it has a split
+   * brain, or a standby is empty or has missed a transfer.
+   */
   isUnsettled(): boolean {
     const isMoving = !this.isHeld || this.timers.isRunning(FAILBACK_TIMER);
     return isMoving || this.split.rival !== NONE || this.standbys.isAnyBehind();
@@ -161,7 +173,10 @@ export class PrimaryRole {
     if (this.timers.isRunning(RESPONDER_ARRIVAL_TIMER)) this.inIncident(() => this.awaitResponders());
   }
 
-  /** Reacts to a change in the members, in their links, or in what a failover needs. */
+  /**
+   * Re-evaluates the role after a change in its members, in the network between them, or in the services and
+   * quorums that a failover needs.
+   */
   update(): void {
     const { copies, holder } = this;
     copies.findEmpty();
@@ -210,8 +225,8 @@ export class PrimaryRole {
   }
 
   /**
-   * Whether the primary stops itself when it loses its lock. This is false if it needs no lock, or if it
-   * stops only when isolated from its standbys and has none.
+   * Whether the primary stops itself when it loses its lock. This is false if it needs no lock, or if
+   * `stopsOnlyIfIsolated` is set and the service has no standbys.
    */
   private get canStopItself(): boolean {
     const { failover, members } = this.data;
@@ -225,8 +240,8 @@ export class PrimaryRole {
   }
 
   /**
-   * Takes the role from its holder. `target` is the member to which it moves in a planned way, if any.
-   * `isDemoted` is true if the holder's lease has expired.
+   * Takes the role from its holder. `target` is the new primary in a planned switchover, or -1. `isDemoted`
+   * is true if the holder's lease has expired.
    */
   private release(target = NONE, isDemoted = false): void {
     const { standbys, integers, times, timers, holder, now } = this;
@@ -267,7 +282,8 @@ export class PrimaryRole {
     const canResume = copies.isUp(holder) && copies.hasData(holder) && this.hasLock();
     const isRestarting = canResume && this.integers[HAS_STOPPED] === 1;
     this.timers.runWhile(RESTART_TIMER, isRestarting, this.data.failover.restart ?? 0);
-    // A failover that is under way continues during the restart, and the first to finish prevails.
+    // A failover that is under way continues while the old primary restarts. Whichever finishes first decides
+    // which member gets the role.
     if (isRestarting) this.wait("restart");
     else if (canResume) this.hold(holder);
     else if (!copies.isEmpty.includes(0)) this.restore();
@@ -302,8 +318,8 @@ export class PrimaryRole {
   }
 
   /**
-   * Returns whether automatic failover, which had rejected every standby as unsafe, keeps retrying and now
-   * finds one that it may promote.
+   * Returns whether automatic failover can resume without responders. It can if the policy keeps retrying
+   * after rejecting every standby as unsafe, and a standby is now safe to promote.
    */
   private resumesUnaided(): boolean {
     const { keepsTrying = false, isAutomatic } = this.data.failover;
@@ -366,7 +382,8 @@ export class PrimaryRole {
       crew === NONE
         ? responders.taskFrom(holders.clusterOf(this.copies.partsOf[0]), queue.incident, called)
         : responders.workFrom(crew, queue.incident, called);
-    // The timer stays pending if nobody ever arrives, because it marks the step as waiting for responders.
+    // Keep the time finite, so that the timer stays pending even if nobody ever arrives. A pending timer
+    // marks the step as waiting for responders.
     this.timers.start(RESPONDER_ARRIVAL_TIMER, 0, Math.min(arrival, Number.MAX_VALUE));
   }
 

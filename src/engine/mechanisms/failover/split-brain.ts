@@ -67,14 +67,20 @@ export class SplitBrain {
     this.begin(this.challengerOf(holder), this.context.engine.queue.now);
   }
 
-  /** Records that the member `next` has taken the role from `former`, which lost it at the time `since`. */
+  /**
+   * Handles the promotion of `next` in place of `former`, which lost the role at the time `since`. Without
+   * fencing, a split brain starts if `former` is cut off but still running.
+   */
   promoted(next: number, former: number, since: number): void {
     if (next === this.rival) this.member[0] = NONE;
     const isUnfenced = !this.data.failover.isFenced && this.rival === NONE;
     if (isUnfenced && this.copies.isOnlyCutOff(former)) this.begin(former, since);
   }
 
-  /** Returns a standby that promotes itself, because nothing fences the primary that it cannot reach. */
+  /**
+   * Returns the standby that would promote itself because it cannot reach the unfenced primary `holder`, or
+   * -1.
+   */
   private challengerOf(holder: number): number {
     const { copies } = this;
     if (!this.data.failover.isAutomatic) return NONE;

@@ -14,7 +14,8 @@ export class Standbys {
   private readonly copies: DataCopies;
   private readonly timers: RoleTimers;
   /**
-   * For each member, 1 if a synchronous primary does not wait for it, because it has enough other standbys.
+   * For each member, 1 if it replicates asynchronously because the primary already has enough synchronous
+   * standbys.
    */
   readonly isAsynchronous: Uint8Array;
   private readonly synchronousMax: number;
@@ -32,8 +33,9 @@ export class Standbys {
   }
 
   /**
-   * Starts or stops replication to each standby and to the backup, according to what the working primary
-   * `holder` can reach. Also times the refill of an empty standby and chooses the synchronous standbys.
+   * Runs replication to each standby that has data and that the working primary `holder` can reach, and to
+   * the backup while one is available. Also runs the timer that refills an empty standby, and chooses the
+   * synchronous standbys.
    */
   feed(holder: number): void {
     const { copies } = this;
@@ -44,7 +46,10 @@ export class Standbys {
     if (this.synchronousMax < Infinity) this.chooseSynchronous();
   }
 
-  /** Replaces the synchronous standbys that are gone. Like Patroni, it chooses without regard to sites. */
+  /**
+   * Replaces the synchronous standbys that have stopped replicating with others chosen at random. Like
+   * Patroni, it ignores their sites.
+   */
   private chooseSynchronous(): void {
     const { isAsynchronous, copies } = this;
     const members = [...copies.members.keys()];

@@ -17,7 +17,7 @@ export class ColdStarts implements Mechanism {
    * on.
    */
   private readonly machines: Lists;
-  /** For each component, its positions in `machines.items`. */
+  /** For each host or instance, the indexes at which it appears in `machines.items`. */
   private readonly positions: Lists;
   private readonly serviceAt: Int32Array;
   private readonly isCold: Uint8Array;

@@ -56,8 +56,8 @@ export class CommonCauses implements Mechanism {
   private readonly drawn: readonly Float64Array[];
   private readonly sorted: readonly Float64Array[];
   /**
-   * For each common cause (one event that fails several components), the index of its first entry in
-   * `hitCause` and `hitTime`. Those arrays have one entry for each delayed failure that a cause can schedule.
+   * For each common cause, the index of its first entry in `hitCause` and `hitTime`. Those arrays have one
+   * entry for each delayed failure that a cause can schedule.
    */
   private readonly firstHit: Int32Array;
   private readonly hitCause: Int32Array;

@@ -37,8 +37,8 @@ export class Dependencies implements Mechanism {
   /** For each k-of-n requirement, its index in the `requirements` list of the host or domain that has it. */
   private readonly position: Int32Array;
   /**
-   * For each failure domain and each host, the index of its first requirement (a need for k of n domains to
-   * be up) in the arrays that describe all requirements.
+   * For each failure domain and each host, the index of its first requirement in `need` and the other
+   * per-requirement arrays.
    */
   private readonly firstOf: Readonly<Record<Dependent["owner"], Int32Array>>;
   private readonly effects: readonly Effect[];
@@ -48,10 +48,7 @@ export class Dependencies implements Mechanism {
    * Each is given as an index into `need`, `up` and the other per-requirement arrays.
    */
   private readonly requirementsOn: Lists;
-  /**
-   * For each dependency on a set of failure domains, such as "1 of these 2 power feeds", the number of those
-   * domains that are up.
-   */
+  /** For each requirement, such as "1 of these 2 power feeds", the number of its domains that are up. */
   private readonly up: Int32Array;
   /**
    * For each requirement, its ride-through time: how long it may be unmet before its host or domain is
@@ -61,8 +58,8 @@ export class Dependencies implements Mechanism {
   private readonly afterTimer: number;
   private readonly afterStream: Int32Array;
   /**
-   * For each dependency of a host, such as its power supply, whether the host's instances are shut down
-   * gracefully before the loss of that dependency affects the host.
+   * For each requirement, whether the host's instances are shut down gracefully before the unmet requirement
+   * affects the host.
    */
   private readonly isGraceful: readonly boolean[];
   /**
@@ -70,15 +67,9 @@ export class Dependencies implements Mechanism {
    * like a shutdown timer that cannot be canceled.
    */
   private readonly isIrrevocable: readonly boolean[];
-  /**
-   * For each requirement, such as a host's need for power, the batteries that keep it satisfied for a while
-   * after its supply is lost. The batteries are given as failure domain indexes.
-   */
+  /** For each requirement, the batteries that bridge an outage of its supply, as failure domain indexes. */
   private readonly batteries: readonly (readonly number[] | undefined)[];
-  /**
-   * For each failure domain that is a battery, the requirements (such as a host's need for power) that it
-   * keeps satisfied for a while after their supply is lost.
-   */
+  /** For each failure domain that is a battery, the requirements whose outages it bridges. */
   private readonly backedUpBy: Lists;
   /**
    * For each failure domain, the number of its own unrepaired failures. Failures of the domains that it
@@ -86,10 +77,7 @@ export class Dependencies implements Mechanism {
    */
   private readonly faults: Int32Array;
   private readonly reserves: RideThroughReserves;
-  /**
-   * For each dependency of a host or failure domain, such as its need for power, 1 while it is unmet and any
-   * grace period (such as battery time) has run out.
-   */
+  /** For each requirement, 1 while it is unmet and its ride-through time, if any, has run out. */
   private readonly inEffect: Uint8Array;
   /**
    * For each failure domain, the number of reasons for it to be down: its own ongoing failures plus its unmet
@@ -177,8 +165,8 @@ export class Dependencies implements Mechanism {
   }
 
   /**
-   * Returns whether a host or failure domain is currently affected by the loss of the given dependency, such
-   * as power or cooling. It is not yet affected during a grace period, such as a battery's runtime.
+   * Returns whether the given requirement is unmet and currently affects its host or failure domain. This is
+   * false during the ride-through time, such as a battery's runtime.
    */
   isInEffect({ owner, subject, position }: Dependent): boolean {
     return this.inEffect[this.firstOf[owner][subject] + position] === 1;

@@ -88,9 +88,8 @@ export class Destruction implements Mechanism {
   }
 
   /**
-   * Called when a grace period ends, as when a backup battery runs out. More hosts may have gone down as a
-   * result. If the current incident destroys disks, as a fire does, this method destroys the disks of those
-   * hosts too.
+   * Called when a ride-through reserve, such as a battery, runs out and may have taken down more hosts. If
+   * the current incident is destructive, such as a fire, this destroys the disks of those hosts too.
    */
   reserveExhausted(): void {
     if (this.underWay[0] === 0) return;

@@ -66,13 +66,13 @@ export class Failures implements Mechanism {
   /** The indexes of the failure processes that give advance warning of some of their failures. */
   private readonly withWarnings: readonly number[];
   /**
-   * For each failure process (one way in which one component can fail), the time at which its current failure
-   * ends, in seconds. It applies only to failures that were given a fixed duration.
+   * For each failure process, the time in seconds at which its current failure ends, if that failure was
+   * given a fixed duration.
    */
   private readonly fixedEnd: Times;
   /**
-   * For each way in which a component can fail, the time in seconds from which the current time to failure is
-   * counted. It is NaN while that count is stopped.
+   * For each failure process, the time in seconds at which its current lifetime began, or NaN while its clock
+   * is stopped.
    */
   private readonly lifetimeStart: Times;
 
@@ -155,8 +155,8 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Forces the power-up failure `process` to occur, right after its random draw has spared the component.
-   * Importance sampling uses this.
+   * Forces the power-up failure `process` to occur, although its random draw has just come out as a
+   * successful start. Importance sampling uses this.
    */
   forceFailedStart(process: number): void {
     this.context.engine.queue.incident = this.repairs.incident[process];
@@ -202,9 +202,8 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Triggers `process`, one failure mode of one component, as if it had occurred naturally. It counts as a
-   * new root cause. Does nothing if that failure is already ongoing. The repair takes `repair` seconds, or a
-   * random time if that is NaN.
+   * Makes `process` fail now, as a new incident, as if the failure had occurred spontaneously. Does nothing
+   * if it has already failed. The repair takes `repair` seconds, or a random time if `repair` is NaN.
    */
   failNow(process: number, repair: number): void {
     if (this.failed[process] === 1) return;
@@ -225,9 +224,9 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Forces the event whose rate `hazard` returns: `process` either fails now, as in `failNow`, or issues an
-   * advance warning. A warning with a given lead time requires the component to survive that long. It is
-   * therefore accepted with that survival probability, and otherwise the draw is repeated.
+   * Makes `process` either fail now, as in `failNow`, or issue an advance warning. `hazard` returns the
+   * combined rate of these two events. The choice uses rejection sampling: a warning is accepted only if a
+   * newly drawn lifetime is at least as long as its lead time, and otherwise the choice is drawn again.
    */
   failOrWarnNow(process: number, repair: number): void {
     const { model, engine } = this.context;
@@ -391,8 +390,8 @@ export class Failures implements Mechanism {
 
   private warn(process: number): void {
     const { engine, events } = this.context;
-    // Importance sampling never forces a warning at the very start of a lifetime, because such a warning has
-    // a probability rather than a rate. It is therefore not reported with `sourceFailing`.
+    // Do not emit `sourceFailing` for a warning at the very start of a lifetime. Such a warning has a
+    // probability rather than a rate, so importance sampling never forces it.
     if (engine.queue.now > this.lifetimeStart.of(process)) events.sourceFailing(process);
     this.announce(process);
   }

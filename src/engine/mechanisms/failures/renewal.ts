@@ -65,7 +65,10 @@ export class Renewal implements Mechanism {
     }
   }
 
-  /** Ends the failures that belonged to the previous pod of the replica `part`. */
+  /**
+   * Ends the failures of the replica `part` that last only as long as its pod (`endsWithPod`), after that pod
+   * has changed.
+   */
   podChanged(part: number): void {
     const { start, items } = this.processesOf;
     for (let i = start[part]; i < start[part + 1]; i++)

@@ -31,8 +31,7 @@ export class Repairs {
   /** For each failure process (one failure mode of one component), the crew that repairs it, or `NONE`. */
   private readonly crew: Int32Array;
   /**
-   * For each failure process (one way in which a component can fail), the crew for which its repairs must
-   * queue, or `NONE` if they do not queue.
+   * For each failure process, the crew in whose queue its repairs wait, or `NONE` if they bypass the queue.
    */
   private readonly queue: Int32Array;
   /**
@@ -204,7 +203,7 @@ export class Repairs {
     this.schedule(process, from, duration);
   }
 
-  /** Moves the repairs that have not begun to the time at which their crew now arrives. */
+  /** Reschedules each repair that has not begun, after the arrival time of its crew has changed. */
   private reschedule(): void {
     const { planned } = this;
     if (planned === undefined) return;

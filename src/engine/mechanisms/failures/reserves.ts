@@ -15,14 +15,10 @@ export class RideThroughReserves {
   /** For each ride-through reserve (such as a battery), its refill time divided by its drain time. */
   private readonly recharge: Float64Array;
   /**
-   * For each backup supply (such as a battery), the fraction of its capacity that had been consumed when it
-   * last started or stopped draining.
+   * For each reserve, the fraction of its capacity that was used up when it last started or stopped draining.
    */
   private readonly used: Float64Array;
-  /**
-   * For each backup supply (such as a battery), the time at which it last started or stopped draining, in
-   * seconds.
-   */
+  /** For each reserve, the time at which it last started or stopped draining, in seconds. */
   private readonly since: Float64Array;
   /**
    * For each ride-through reserve (such as a battery), how long a full charge would last in the current
@@ -63,8 +59,8 @@ export class RideThroughReserves {
   }
 
   /**
-   * Starts recharging the backup, such as a battery, that bridged the loss of the dependency `requirement`,
-   * which is now restored. `isEmpty` is true if the backup had run out.
+   * Starts recharging the reserve of `requirement`, which is met again. `isEmpty` is true if the reserve had
+   * run out.
    */
   end(requirement: number, isEmpty: boolean): void {
     const { now } = this.engine.queue;

@@ -31,7 +31,9 @@ export class Stuns implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly deps: StunDependencies;
-  /** Maps each failure process that is a stun or a defragmentation to its index in the next two arrays. */
+  /**
+   * Maps each failure process that is a stun or a defragmentation to its index in `streams` and `isCounted`.
+   */
   private readonly numberOf: ReadonlyMap<number, number>;
   private readonly streams: Int32Array;
   /** For each stun or defragmentation, 1 while it is in progress and is long enough to count as downtime. */

@@ -67,9 +67,9 @@ export class Traces implements Mechanism {
   }
 
   /**
-   * Sets the outage timer of `trace`, a recorded outage history, to the start of its next outage. If the
-   * history is replayed in random stretches (block bootstrap), the current stretch may end sooner.
-   * `beginBlock` then picks a new stretch and calls this method again, which overwrites the timer.
+   * Sets the outage timer of the log `trace` to the start of its next outage. With resampling, the current
+   * block may end before then. `beginBlock` then starts a new block and calls this method again, which
+   * overwrites the timer.
    */
   private schedule(trace: number): void {
     const { model, engine } = this.context;

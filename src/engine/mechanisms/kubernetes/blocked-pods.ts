@@ -14,8 +14,8 @@ export class BlockedPods {
   private readonly pods: PodTable;
   private readonly failures: Failures;
   /**
-   * For each instance, the failure process from `Workload.blockages` that takes it out of service while a
-   * dependency is down, or -1.
+   * For each instance, the failure process (from `Workload.blockages`) that is injected to take the instance
+   * out of service while one of its dependencies is down, or -1.
    */
   private readonly blockage: Int32Array;
   /**

@@ -1,6 +1,7 @@
 /**
  * The conditions under which Cluster API's KubeadmControlPlane replaces a control plane machine
- * (kubeadmcontrolplane/remediation.go). Such a machine is a node that its cluster's management plane needs.
+ * (kubeadmcontrolplane/remediation.go). A node counts as a control plane machine if its cluster's management
+ * plane depends on it.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { ReplacementObstacle } from "../../../model/kubernetes.ts";
@@ -27,7 +28,10 @@ export class ControlPlaneMachines {
   private readonly context: Context;
   private readonly quorums: Pick<QuorumGroups, "hasVoteOf">;
   private readonly nodes: NodeController;
-  /** The control plane of each cluster. It has no machines in a cluster without a health check. */
+  /**
+   * The control plane of each cluster. Its list of machines is empty if the cluster has no
+   * MachineHealthCheck.
+   */
   private readonly planes: readonly ControlPlane[];
 
   constructor(context: Context, quorums: Pick<QuorumGroups, "hasVoteOf">, nodes: NodeController) {
@@ -38,7 +42,10 @@ export class ControlPlaneMachines {
     this.planes = context.model.clusters.map((_, cluster) => controlPlaneOf(context, cluster, nodeIn));
   }
 
-  /** Returns why `node` must not be deleted now, or undefined if it may, or is a worker. */
+  /**
+   * Returns what prevents the deletion of the control plane machine `node` now. Returns undefined if nothing
+   * does, or if `node` is a worker.
+   */
   obstacleTo(node: number, isBeingReplaced: (node: number) => boolean): ReplacementObstacle | undefined {
     const { machines, quorums } = this.planes[this.context.model.hosts[node].cluster];
     if (!machines.includes(node)) return undefined;
@@ -83,7 +90,10 @@ function controlPlaneOf({ model, parts }: Context, cluster: number, nodeIn: Int3
   };
 }
 
-/** Returns the host that `part` is, backs as a VM, or is bound to as a static pod, or else -1. */
+/**
+ * Returns the host that corresponds to a component: a host itself, the nested host that a VM backs, or the
+ * node of a static pod. Returns -1 for any other component.
+ */
 function machineOf({ instances, groups }: Model, { kind, index }: Part, nodeIn: Int32Array): number {
   if (kind !== "instance") return kind === "host" ? index : NONE;
   const { group, beginsOn } = instances[index];

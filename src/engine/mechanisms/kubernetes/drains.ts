@@ -1,7 +1,7 @@
 /**
- * Drains as `kubectl drain` performs them. Every pod of a cordoned node is evicted unless its disruption
- * budget forbids that (pkg/registry/core/pod/storage/eviction.go), and refused evictions are retried every
- * five seconds. The node is drained once all its pods are gone. An eviction does not wait for the successor.
+ * Drains nodes as `kubectl drain` does. Every pod of a cordoned node is evicted unless its disruption budget
+ * forbids that (pkg/registry/core/pod/storage/eviction.go), and refused evictions are retried every five
+ * seconds. The node is drained once all its pods are gone. An eviction does not wait for the replacement pod.
  */
 
 import { BitSet } from "../../../kernel/bit-set.ts";
@@ -61,8 +61,8 @@ export class Drains {
   }
 
   /**
-   * Starts or ends the drain of `node`, according to whether anything cordons it now. A drain belongs to the
-   * incident that is current when it starts.
+   * Starts the drain of `node` if it has been cordoned, and ends the drain if it no longer is. A plain
+   * `kubectl cordon` does not count. A drain belongs to the incident that is current when it starts.
    */
   cordonChanged(node: number): void {
     const { state, engine, events } = this.context;
@@ -84,7 +84,7 @@ export class Drains {
     return !this.active.has(node);
   }
 
-  /** Returns whether every pod of `node` is at least marked for deletion. */
+  /** Returns whether every pod that must leave `node` is gone or marked for deletion. */
   isEvicted(node: number): boolean {
     return this.remainingOn(node).every((pod) => this.pods.isTerminating[pod] === 1);
   }

@@ -25,14 +25,20 @@ export class KubernetesEvents {
   cordonChanged(_node: number): void {}
   /** A node has been cordoned, and its pods are about to be evicted. */
   drainBegan(_node: number): void {}
-  /** A drain has evicted what it can, is complete, or has reached its time limit. */
+  /** A drain has finished a round of evictions, has completed, or has reached its time limit. */
   drainProgressed(_node: number): void {}
   /** The drain of a node is complete or was canceled. */
   drainEnded(_node: number): void {}
 
-  /** The replacement of a machine waits for healthier peers, or for the platform that runs its VM. */
+  /**
+   * Cluster API is postponing the replacement of a node's machine, because of the state of the other machines
+   * or of the platform that runs its VM.
+   */
   replacementWithheld(_node: number, _reason: ReplacementObstacle): void {}
-  /** The VM of a node is deleted, and a new one will be powered on at `host` after `delay` seconds. */
+  /**
+   * The VM of a node has been deleted, and its replacement will be powered on at `_host` after `_delay`
+   * seconds.
+   */
   vmRecreated(_vm: number, _host: number, _delay: number): void {}
   /** Cluster API has deleted `vm`, and no host has room for its successor. */
   vmDeleted(_vm: number): void {}
@@ -53,7 +59,10 @@ export class KubernetesEvents {
   podTerminated(_pod: number): void {}
   /** A pod of a replica has been removed from the API. `node` is the node that it was bound to, or -1. */
   podRemoved(_replica: number, _node: number): void {}
-  /** A running pod has taken over a replica from a pod on the node `source`, without an interruption. */
+  /**
+   * A replica has switched, without an interruption, from its pod on the node `_source` to another running
+   * pod.
+   */
   podReplaced(_replica: number, _source: number): void {}
   /** A replica cannot start until its old pod on an unreachable node is gone. */
   terminationAwaited(_replica: number, _node: number): void {}

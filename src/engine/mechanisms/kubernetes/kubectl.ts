@@ -23,7 +23,7 @@ export class Kubectl {
   private readonly deps: KubectlDeps;
   private readonly beginTimers: ControllerTimers;
   private readonly endTimers: ControllerTimers;
-  /** For each script entry, the number of entries that had begun before it. */
+  /** For each script entry that has begun, its position in the order in which the entries began. */
   private readonly order: Int32Array;
   /**
    * For each node, the number of script entries that had begun when `endCordons` last ran for it, as when its

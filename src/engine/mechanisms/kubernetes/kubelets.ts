@@ -82,12 +82,15 @@ export class Kubelets {
     }
   }
 
-  /** Starts a pod that waited for room on `node`, after another pod has left that node. */
+  /** Retries the pods that are waiting for room on `node`, after another pod has left it. */
   roomFreed(node: number): void {
     if (this.lacksRoom[node] === 1) this.syncTimers.wake(node);
   }
 
-  /** Lets the kubelets act on the pods of `replica`, after its volume has changed. */
+  /**
+   * Tries to start each pod of `replica` that is bound but not yet started, after the replica's volume has
+   * changed state.
+   */
   syncReplica(replica: number): void {
     for (let pod = PODS_PER_REPLICA * replica; pod < PODS_PER_REPLICA * (replica + 1); pod++)
       if (this.deps.pods.status[pod] === POD_BOUND) this.sync(pod);

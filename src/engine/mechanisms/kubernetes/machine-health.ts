@@ -1,10 +1,11 @@
 /**
  * Node replacement by Cluster API's MachineHealthCheck. A machine whose node stays NotReady is deleted,
  * unless too many machines are unhealthy. Its node is drained first, which respects disruption budgets but
- * does not wait for the pods of an unreachable node to terminate. The VM and its Node are then deleted,
- * which needs the management plane of the cluster below. Only the new VM needs capacity. A physical node is
- * deleted and power-cycled instead, and registers again when it is back. control-plane-machines.ts has the
- * further conditions for a control plane machine.
+ * does not wait for the pods of an unreachable node to terminate. The VM and its Node are then deleted, which
+ * needs the management plane of the underlying virtualization cluster. The old VM is gone before the new one
+ * is created, so only the new VM needs capacity. A physical node is deleted and power-cycled instead, and
+ * registers again when it is back. control-plane-machines.ts has the further conditions for a control plane
+ * machine.
  */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
@@ -46,7 +47,7 @@ interface MachineHealthDeps {
 export class MachineHealth {
   private readonly context: Context;
   private readonly deps: MachineHealthDeps;
-  /** For each node, the timer that ends the timeout of its health check or of its drain. */
+  /** For each node, the timer that fires when its health check or its drain times out. */
   private readonly timeoutTimers: ControllerTimers;
   private readonly stepTimers: ControllerTimers;
   private readonly stage: Uint8Array;

@@ -18,7 +18,9 @@ const LEASE_RENEWAL = 10;
 const MONITOR_PERIOD = 5;
 /** The time between two taints in a zone (--node-eviction-rate 0.1), in seconds. */
 const TAINT_INTERVAL = 10;
-/** The time between two taints in a large, unhealthy zone (--secondary-node-eviction-rate 0.01). */
+/**
+ * The time between two taints in a large, unhealthy zone (--secondary-node-eviction-rate 0.01), in seconds.
+ */
 const SLOW_TAINT_INTERVAL = 100;
 /** An unhealthy zone with at most this many nodes gets no taints (--large-cluster-size-threshold). */
 const LARGE_ZONE = 50;
@@ -66,7 +68,10 @@ export class NodeController {
   private readonly waiting: QueueSet;
   /** For each node that waits for its taint, the start of that wait, in seconds. */
   private readonly markedAt: Float64Array;
-  /** For each cluster, the index of its first zone, which holds the nodes without a zone label. */
+  /**
+   * For each cluster, the index of its first zone. That zone is reserved for the nodes that have no zone
+   * label.
+   */
   private readonly firstZone: Int32Array;
   private readonly nodesIn: Int32Array;
   private readonly notReadyIn: Int32Array;
@@ -74,7 +79,10 @@ export class NodeController {
   private readonly interval: Float64Array;
   /** For each zone, the earliest time of the next taint, in seconds. */
   private readonly nextTaint: Float64Array;
-  /** For each cluster, the offset of the controller's checks from the multiples of its period, in seconds. */
+  /**
+   * For each cluster, the phase of the controller's checks, in seconds. They occur at this offset plus
+   * multiples of `MONITOR_PERIOD`.
+   */
   private readonly offset: Float64Array;
   private readonly leaseStream: Int32Array;
   private readonly controllerStream: Int32Array;
@@ -141,7 +149,10 @@ export class NodeController {
     this.context.events.nodeReady(node);
   }
 
-  /** Deletes the Node object of `node`. Its taint still counts for the pods that are bound to it. */
+  /**
+   * Deletes the Node object of `node`. Pods that are still bound to the node remain subject to its NoExecute
+   * taint, if it has one.
+   */
   deregister(node: number): void {
     if (this.isRegistered[node] === 0) return;
     const zone = this.zoneOf(node);
@@ -219,7 +230,10 @@ export class NodeController {
     return offset + MONITOR_PERIOD * Math.ceil((time - offset) / MONITOR_PERIOD);
   }
 
-  /** Starts the grace period of `node`, which counts from the check that saw its last lease renewal. */
+  /**
+   * Schedules the expiry of the lease of `node`, which was last renewed at `renewedAt`. The grace period
+   * counts from the controller's first check at or after that time.
+   */
   private awaitExpiry(node: number, renewedAt: number): void {
     const { model, engine } = this.context;
     const { cluster } = model.hosts[node];
@@ -278,8 +292,8 @@ export class NodeController {
   }
 
   /**
-   * Sets the time between taints in `zone`. If the previous rate limit did not allow a taint now, the next
-   * taint waits for a full new interval.
+   * Sets the time between taints in `zone`. If the zone is still waiting out its previous interval, the wait
+   * starts over with the new interval.
    */
   private setInterval(zone: number, interval: number): void {
     const { engine, events } = this.context;

@@ -8,7 +8,10 @@ import type { Context } from "../context.ts";
 
 export class NodeLabels {
   private readonly context: Context;
-  /** For each cluster and topology, the topology domain of each node, by its position in the cluster. */
+  /**
+   * The topology domain of each node, indexed by cluster, then by topology, then by the node's position in
+   * the cluster.
+   */
   private readonly places: readonly (readonly Int32Array[])[];
 
   constructor(context: Context) {
@@ -27,7 +30,10 @@ export class NodeLabels {
     });
   }
 
-  /** Updates the labels of `cluster` that follow the nodes' VMs. */
+  /**
+   * Updates the node labels of `cluster` that track where a node's VM currently runs, such as the hypervisor
+   * label.
+   */
   refresh(cluster: number): void {
     const { hosts, nodes } = this.context.model.clusters[cluster];
     nodes?.topologies.forEach((topology, index) => {

@@ -24,14 +24,20 @@ import { NodeSearch, nodesToScore } from "./node-search.ts";
 import { type PodTable, replicaOf } from "./pod-table.ts";
 
 const MAX_SCORE = 100;
-/** The weight of the plugins PodTopologySpread and InterPodAffinity. The two resource plugins weigh 1. */
+/**
+ * The score weight of the PodTopologySpread and InterPodAffinity plugins. The two resource plugins each have
+ * a weight of 1.
+ */
 const TOPOLOGY_WEIGHT = 2;
 /** An amount added before a score is truncated, so that rounding errors cannot lower it by one. */
 const ROUNDING = 1e-10;
 
 /** Filters and scores the nodes for a pod, as kube-scheduler does. */
 export class NodeRanking {
-  /** The positions in their cluster of the nodes that passed the filters so far. See `count`. */
+  /**
+   * The nodes that have passed the filters so far, as positions in their cluster. Only the first `count`
+   * entries are valid.
+   */
   readonly candidates: Int32Array;
   /** The number of valid entries in `candidates`. */
   count = 0;
@@ -42,7 +48,7 @@ export class NodeRanking {
   private readonly nodes: NodeController;
   private readonly labels: NodeLabels;
   private readonly search: NodeSearch;
-  /** For each replica whose volume ties it to a node or zone, that node or zone, or -1 until it has one. */
+  /** For each replica, the node or zone to which its volume is tied, or -1 if it is not tied to one yet. */
   private readonly home: Int32Array;
   /**
    * The number of scheduling decisions so far, in a one-element array. Each decision breaks ties in a new
@@ -52,13 +58,16 @@ export class NodeRanking {
   private readonly cores: Float64Array;
   private readonly memory: Float64Array;
   /**
-   * For each topology domain, the number of pods in it that the current constraint counts, or -1 if the
-   * domain has no node that the constraint considers.
+   * For each topology domain, the number of its pods that match the constraint being evaluated, or -1 if the
+   * constraint ignores all of the domain's nodes.
    */
   private readonly siblings: Int32Array;
   private readonly ofRevision: Int32Array;
   private readonly isSeen: Uint8Array;
-  /** For each candidate, its total score so far, and the raw score of the current plugin. */
+  /**
+   * For each candidate, its total score so far. `raw` holds its unnormalized score from the plugin being
+   * evaluated.
+   */
   private readonly scores: Int32Array;
   private readonly raw: Float64Array;
 
@@ -95,8 +104,9 @@ export class NodeRanking {
 
   /**
    * Returns the best feasible node for `pod`, or -1. `among` restricts the choice to the hosts that the
-   * scenario names as the initial placement. Of the required constraints, only anti-affinity then applies,
-   * because the pods of a running cluster can have been placed in any order and be out of balance.
+   * scenario names as the initial placement. In that case, anti-affinity is the only required constraint that
+   * is enforced, because the pods of a running cluster may have been placed in any order and may be unevenly
+   * spread.
    */
   best(pod: number, among?: readonly number[]): number {
     const { model, state } = this.context;
@@ -125,7 +135,10 @@ export class NodeRanking {
     return first + candidates[Math.floor(ties * state.ranks.uniform(first, this.nextRound()))];
   }
 
-  /** Returns a round for `HostRanks.tieBreak` that no earlier decision has used. */
+  /**
+   * Returns a new `round` argument for `HostRanks.tieBreak`, so that each scheduling decision breaks ties in
+   * an independent random order.
+   */
   nextRound(): number {
     return ++this.decisions[0];
   }
@@ -168,8 +181,8 @@ export class NodeRanking {
   }
 
   /**
-   * If the replica of `pod` has a volume that is tied to a node or zone and has no location yet, fixes that
-   * location to where the pod has just been bound.
+   * Ties the volume of the replica of `pod` to the node or zone where the pod has just been bound. Does
+   * nothing if the volume can move freely or is already tied.
    */
   podBound(pod: number): void {
     const replica = replicaOf(pod);
@@ -269,9 +282,9 @@ export class NodeRanking {
   }
 
   /**
-   * Fills `siblings` for the workload of `pod`, and returns the topology domain of each node. Anti-affinity
-   * counts every pod. A spread skips terminating pods and the nodes that the workload may not use, but by
-   * default it counts dead and tainted nodes.
+   * Fills `siblings` with the pod counts for `constraint`, and returns the topology domain of each node.
+   * Anti-affinity counts every matching pod. A spread constraint skips terminating pods and the nodes that
+   * the workload may not use, but by default it includes dead and tainted nodes.
    */
   private countSiblings(pod: number, constraint: PodConstraint, first: number): Int32Array {
     const { pods, siblings } = this;
@@ -362,7 +375,10 @@ export class NodeRanking {
       scores[i] += TOPOLOGY_WEIGHT * (((MAX_SCORE * (most + least - raw[i])) / most) | 0);
   }
 
-  /** Adds the score of preferred anti-affinity, from 0 for the most siblings to 100 for the fewest. */
+  /**
+   * Adds the score for preferred anti-affinity. It ranges from 0 for the candidates whose topology domains
+   * have the most matching pods to 100 for those with the fewest.
+   */
   private scoreAntiAffinity(pod: number, first: number): void {
     const { raw, candidates, siblings, count } = this;
     if (!this.beginPlugin(this.pods.workloadOf(replicaOf(pod)), "anti-affinity")) return;
@@ -392,7 +408,10 @@ export class NodeRanking {
     return false;
   }
 
-  /** Returns the number of topology domains, out of `count`, that contain a candidate. */
+  /**
+   * Returns how many distinct topology domains contain a candidate. `places` gives the domain of each node,
+   * and `count` is the total number of domains.
+   */
   private distinctPlaces(places: Int32Array, count: number): number {
     const { isSeen, candidates } = this;
     isSeen.fill(0, 0, count);

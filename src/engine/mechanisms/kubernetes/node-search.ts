@@ -44,7 +44,10 @@ export class NodeSearch {
     this.next[cluster] = this.position[node] + 1;
   }
 
-  /** Shuffles the nodes if searches can stop early, so that a search does not cover only adjacent hosts. */
+  /**
+   * Sets the search order of `cluster`. The order is random in a cluster large enough for searches to stop
+   * early, so that a search does not cover only adjacent hosts.
+   */
   private arrange(cluster: number, hosts: readonly number[]): void {
     const nodes = hosts.length > MIN_NODES ? hosts.toSorted(this.context.state.ranks.compare) : hosts;
     this.order.set(nodes, 2 * hosts[0]);

@@ -11,7 +11,7 @@ import type { Drains } from "./drains.ts";
 /** The status of the drain that precedes planned work. */
 export type DrainOutcome = "waiting" | "drained" | "timed-out";
 
-/** The stages of a node with respect to planned work on its VM. */
+/** The stages of a node while planned work drains it and stops its VM. */
 const UNAFFECTED = 0;
 const DRAINING = 1;
 const VM_STOPPED = 2;
@@ -61,8 +61,8 @@ export class PlannedDrains {
   }
 
   /**
-   * Returns whether `instance` is the VM of a Kubernetes node whose drain must still be started before the VM
-   * can be stopped.
+   * Returns whether `instance` is the VM of a Kubernetes node that is not being drained yet. Such a node must
+   * be drained before its VM is stopped.
    */
   needsDrain(instance: number): boolean {
     return this.nodeOfVm[instance] !== NONE && !this.isDraining(instance);

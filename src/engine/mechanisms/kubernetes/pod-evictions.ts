@@ -66,8 +66,8 @@ export class PodEvictions {
   }
 
   /**
-   * Schedules the removal of the pods of a deleted Node. One run of the collector finds them, and the first
-   * or second run after the quarantine removes them.
+   * Schedules the removal of the pods of a deleted Node. The garbage collector notices them on one run, and
+   * removes them on its first or second run after the `QUARANTINE` period.
    */
   nodeDeleted(node: number): void {
     this.collectAfter(node, QUARANTINE, 2);
@@ -93,7 +93,10 @@ export class PodEvictions {
     this.collectAfter(node, 0, 1);
   }
 
-  /** Starts the grace period of a pod that is marked for deletion, if Longhorn is to enforce it. */
+  /**
+   * Schedules Longhorn's forced deletion of the terminating `pod` for the end of its grace period, if
+   * Longhorn's pod deletion policy covers it.
+   */
   podDeleted(pod: number): void {
     const replica = replicaOf(pod);
     if (this.deps.pods.workloadOf(replica).isReleased)

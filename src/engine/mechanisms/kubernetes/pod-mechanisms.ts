@@ -107,15 +107,18 @@ export class PodMechanisms implements Mechanism {
     for (const replica of this.placingOrder[cluster]) placed(replica, this.scheduler.placeFirst(replica));
   }
 
-  /** Queues the pod of a replica that found no node in the initial placement. */
+  /**
+   * Handles a replica whose pod found no node in the initial placement. The pod is queued for scheduling,
+   * except in a model of a live cluster (`liveState`), where it stays Pending.
+   */
   neverStarted(replica: number): void {
     this.pods.incident[replica] = this.context.engine.queue.incident;
     if (this.context.model.liveState === undefined) this.scheduler.add(this.pods.current[replica]);
   }
 
   /**
-   * Returns why the Pending pod of `replica` cannot be scheduled, as the reason given by the node that passes
-   * the most checks. Returns undefined if the pod is not Pending.
+   * Returns why the Pending pod of `replica` cannot be scheduled, or undefined if it is not Pending. Nodes
+   * can refuse it for different reasons, so the reason comes from the node that passes the most checks.
    */
   whyPending(replica: number): NodeRefusal | undefined {
     const pod = this.pods.current[replica];

@@ -36,9 +36,12 @@ export class PodTable {
   readonly hasStarted: Uint8Array;
   /** For each pod, 1 once it is marked for deletion. */
   readonly isTerminating: Uint8Array;
-  /** For each pod, 1 if its node was cordoned when the pod was bound to it. */
+  /**
+   * For each pod, 1 if its node was cordoned when the pod was bound to it. The array is empty unless the
+   * model describes a live cluster (`liveState`).
+   */
   readonly isBoundLate: Uint8Array;
-  /** For each replica, the pod that its controller counts, or -1 while it waits to create one. */
+  /** For each replica, its current pod, or -1 while its controller is waiting to create one. */
   readonly current: Int32Array;
   /** For each replica, the pod that will replace the current one once it is ready, or -1. */
   readonly surge: Int32Array;
@@ -53,7 +56,10 @@ export class PodTable {
   readonly readyIn: Int32Array;
   /** For each workload, the number of its pods that are terminating. */
   readonly terminatingIn: Int32Array;
-  /** The number of bound pods by workload and node, without terminating ones. See `firstCount`. */
+  /**
+   * The number of bound pods of each workload on each node, excluding terminating pods. It is a flattened
+   * matrix whose rows begin at the indexes in `firstCount`.
+   */
   readonly active: Int32Array;
   /** The number of bound pods by workload and node, including terminating ones. */
   readonly existing: Int32Array;
@@ -65,13 +71,13 @@ export class PodTable {
   /** For each instance group, its instances. The list is empty if the group is not a workload. */
   readonly replicasOf: readonly (readonly number[])[];
   /**
-   * For each set of workloads whose pods a constraint counts together, the index at which its row begins in
-   * `active` and `existing`.
+   * Maps each set of workloads to the index at which its row begins in `active` and `existing`. A set has a
+   * row if some constraint counts the pods of its workloads together.
    */
   readonly firstCountOfSet = new Map<WorkloadSet, number>();
   /**
-   * For each workload, the indexes in `active` and `existing` at which its pods are counted: one for the
-   * workload, and one for each set of workloads that contains it.
+   * For each workload, the start indexes of the rows in `active` and `existing` that count its pods: its own
+   * row, and the row of each workload set that contains it.
    */
   private readonly rowsOf: readonly number[][];
   private readonly context: Context;
@@ -245,7 +251,10 @@ export class PodTable {
     return undefined;
   }
 
-  /** Returns the pods on `node` in random order, so that no workload gains from being listed first. */
+  /**
+   * Returns the pods on `node` in random order, so that no workload gains from being listed first. If random
+   * tie-breaking is off, they keep the order in which they were bound.
+   */
   shuffledOn(node: number): number[] {
     const { state, engine } = this.context;
     const pods = this.podsOn(node);

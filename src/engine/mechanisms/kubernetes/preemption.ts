@@ -88,7 +88,8 @@ function preemptionOn(
   const cost = [
     victims.filter((victim) => guarded.includes(victim)).length,
     Math.max(...priorities),
-    // Upstream adds a large constant to each priority in this sum, so that fewer victims always cost less.
+    // Upstream adds a large constant to each priority before summing, so that fewer victims always cost less.
+    // Comparing the number of victims before the sum has the same effect.
     victims.length,
     priorities.reduce((sum, priority) => sum + priority, 0),
     -state.ranks.tieBreak(node, round),
@@ -96,7 +97,10 @@ function preemptionOn(
   return { node, victims, cost };
 }
 
-/** Returns those of `candidates` whose eviction, in that order, would exceed their disruption budget. */
+/**
+ * Returns the pods in `candidates` whose eviction would violate their disruption budget, assuming that all
+ * candidates are evicted in the order given.
+ */
 function protectedAmong(pods: PodTable, candidates: readonly number[]): number[] {
   const evicted = new Map<number | WorkloadSet, number>();
   return candidates.filter((pod) => {

@@ -9,8 +9,8 @@ import type { Context } from "../context.ts";
 import { type PodTable, replicaOf } from "./pod-table.ts";
 
 /**
- * What a pod is charged against its quotas: nothing, its replica's `exported` amount if the pod existed at
- * time 0, or the `later` amount if it was created afterward.
+ * The values of `Quotas.charge`, which select how much a pod counts against its quotas. A pod that existed at
+ * time 0 counts as `exported`, and a pod created afterward as `later` (see `PodQuota.users`).
  */
 const NOTHING = 0;
 const EXPORTED = 1;

@@ -9,7 +9,10 @@ import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import { NO_POD, POD_RUNNING, POD_STARTING, type PodTable, replicaOf } from "./pod-table.ts";
 
-/** Stands for a pod that was removed from the API, but still runs because its kubelet is disconnected. */
+/**
+ * The value of `shown` for a pod that was removed from the API, but still runs because its kubelet is
+ * disconnected.
+ */
 const ORPHAN = -2;
 
 /** Keeps the instance of each replica in step with the state of the replica's pods. */
@@ -30,12 +33,12 @@ export class ReplicaStates {
     this.shown = context.engine.arrays.int32(context.model.instances.length).fill(NONE);
   }
 
-  /** Makes the instance of `replica` stand for its current pod, in the initial placement. */
+  /** Makes the instance of `replica` track its current pod, as part of the initial placement. */
   begin(replica: number): void {
     this.shown[replica] = this.pods.current[replica];
   }
 
-  /** Returns the pod that the instance of `replica` stands for, or -1. */
+  /** Returns the pod that the instance of `replica` tracks, or -1 if it tracks no pod or an orphan. */
   podOf(replica: number): number {
     return Math.max(NONE, this.shown[replica]);
   }

@@ -14,7 +14,10 @@ import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
 import { POD_PENDING, type PodTable, replicaOf } from "./pod-table.ts";
 import type { Workloads } from "./workloads.ts";
 
-/** The time without progress after which an update is reported as stalled (progressDeadlineSeconds). */
+/**
+ * The time without progress after which an update is reported as stalled (progressDeadlineSeconds), in
+ * seconds.
+ */
 const PROGRESS_DEADLINE = 600;
 
 export class RollingUpdates implements StageRunner {
@@ -156,7 +159,10 @@ export class RollingUpdates implements StageRunner {
     return this.change[replica] === NONE && !this.isOutdated(replica) && this.pods.surge[replica] === NONE;
   }
 
-  /** Adds surge pods up to the limit, and then replaces as many old pods as may be unavailable. */
+  /**
+   * Advances the rolling update of the Deployment `group`. Adds surge pods up to `maxSurge`, and then
+   * replaces as many outdated pods as `maxUnavailable` allows.
+   */
   private roll(group: number): void {
     const { pods } = this;
     const replicas = pods.replicasOf[group];
@@ -167,8 +173,8 @@ export class RollingUpdates implements StageRunner {
     const [ready, unready] = [outdated.filter(isReady), outdated.filter((replica) => !isReady(replica))];
     let allowance = maxUnavailable;
     for (const replica of replicas) if (!this.isOutdated(replica) && !isReady(replica)) allowance--;
-    // Unready pods are replaced first. Unready pods beyond the `maxUnavailable` allowance are the first to
-    // get surge pods.
+    // The first `inPlace` unready pods fit within the `maxUnavailable` allowance and are replaced directly,
+    // so they get surge pods last. The other unready pods get surge pods first.
     const inPlace = Math.max(0, allowance);
     let surges = outdated.filter(hasSurge).length;
     for (const replica of [...unready.slice(inPlace), ...ready.toReversed(), ...unready.slice(0, inPlace)]) {
@@ -242,8 +248,8 @@ export class RollingUpdates implements StageRunner {
   }
 
   /**
-   * Reports that each rollout that is updating workload `group` has stalled, and names a pending or unready
-   * pod as the reason.
+   * Reports every rollout that is updating the workload `group` as stalled, with a pending or unready pod as
+   * the reason.
    */
   private reportStall(group: number): void {
     const { parts } = this.context;

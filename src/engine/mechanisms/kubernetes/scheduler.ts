@@ -37,7 +37,7 @@ export class Scheduler {
   /** For each cluster, the index of its first queue. A final entry holds the number of queues. */
   private readonly firstQueue: Int32Array;
   private readonly queueOfGroup: Int32Array;
-  /** For each workload, the last pass over the queues in which one of its pods fitted nowhere. */
+  /** For each workload, the number of the latest scheduling pass in which one of its pods fit on no node. */
   private readonly failedIn: Float64Array;
   private pass = 0;
   /**
@@ -46,8 +46,8 @@ export class Scheduler {
    */
   private mustRepeat = false;
   /**
-   * Whether this pass has rejected a pod with a placement constraint, other than anti-affinity, that counts
-   * the pods of other workloads.
+   * Whether this pass has rejected a pod whose spread or affinity constraint counts the pods of other
+   * workloads. Binding any later pod may then satisfy that constraint.
    */
   private isSharedSpreadUnmet = false;
 
@@ -149,8 +149,9 @@ export class Scheduler {
     engine.queue.incident = pods.incident[replica];
     if (this.quotas?.admit(pod) === false) return;
     const hasSiblingFailed = this.failedIn[pods.groupOf(pod)] === this.pass;
-    // Skip the search if another pod of this workload has fitted nowhere in this pass. The pods of a workload
-    // have the same needs, unless their volumes, revisions or variants differ.
+    // Skip the search if another pod of this workload has fit on no node in this pass. The pods of a workload
+    // have the same needs, unless a volume ties them to a location, a constraint counts pods per revision, or
+    // the model describes a live cluster.
     if (
       !hasSiblingFailed ||
       boundTo !== undefined ||

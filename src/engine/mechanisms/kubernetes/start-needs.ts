@@ -20,7 +20,10 @@ export class StartNeeds {
   private readonly positions = new Map<number, number>();
   /** For each component in `positions`, 1 while it is up or bypassed. */
   private readonly isMet: Uint8Array;
-  /** For each component in `positions`, the replica for which responders were last called. */
+  /**
+   * For each component in `positions`, the replica whose start deadlock last caused responders to be called
+   * to bypass that component.
+   */
   private readonly caller: Int32Array;
   private readonly circular: ReadonlySet<StartNeed>;
   private readonly waiting: BitSet;
@@ -55,8 +58,9 @@ export class StartNeeds {
   }
 
   /**
-   * Returns the component for which `pod` must now wait, or -1 if it may start. A container that restarts in
-   * a live pod (`isSetUp`) needs no node agent, because its volumes and network remain.
+   * Returns the component for which `pod` must wait, or -1 if it may start. A waiting pod is retried later.
+   * `isSetUp` is true for a container restart within an existing pod, which needs no node agent because the
+   * pod's volumes and network remain.
    */
   hold(pod: number, isSetUp: boolean): number {
     const { startNeeds } = this.pods.workloadOf(replicaOf(pod));

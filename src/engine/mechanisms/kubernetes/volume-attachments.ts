@@ -17,7 +17,10 @@ const FORCED_DETACH_AFTER = 360;
 /** The interval at which the controller runs (ReconcilerLoopPeriod), in seconds. */
 const LOOP_PERIOD = 0.1;
 
-/** The states of a volume with respect to the node in `VolumeAttachments.node`. */
+/**
+ * The attachment states of a volume. Each refers to the node recorded for that volume in
+ * `VolumeAttachments.node`.
+ */
 const DETACHED = 0;
 const ATTACHING = 1;
 const ATTACHED = 2;
@@ -37,7 +40,7 @@ export class VolumeAttachments {
   private readonly context: Context;
   private readonly deps: AttachmentDeps;
   private readonly checkTimers: ControllerTimers;
-  /** For each replica, the timer that ends the current state of its volume. */
+  /** For each replica, the timer that advances its volume to the next attachment state. */
   private readonly stepTimers: ControllerTimers;
   private readonly status: Uint8Array;
   private readonly node: Int32Array;

@@ -47,9 +47,9 @@ export class Workloads {
   }
 
   /**
-   * Marks `pod` for deletion. If it is the current pod of a Deployment's replica, the surge pod replaces it,
-   * or else a new pod of `version`. If there is no surge pod and `version` is undefined, the replica has no
-   * pod until all old pods of the workload are gone.
+   * Marks `pod` for deletion. If it is the current pod of a Deployment's replica, the surge pod takes its
+   * place. Without a surge pod, a new pod of `version` is created, or, if `version` is undefined, the replica
+   * waits until all old pods of the workload are gone. A static pod is restarted in place instead.
    */
   replace(pod: number, version: number | undefined): void {
     const { pods, replicas, scheduler, kubelets } = this.deps;

@@ -1,4 +1,7 @@
-/** The timeouts, downtime limits and expected durations of live migrations, which need no simulated state. */
+/**
+ * Formulas for the timeouts, downtime limits and expected durations of live migrations. None of them depends
+ * on simulation state.
+ */
 import type { InstanceGroup } from "../../../model/instances.ts";
 import type { MigrationPolicy } from "../../../model/policies/migration.ts";
 import { unlimitedIfZero } from "../links.ts";
@@ -12,7 +15,10 @@ const GIB = 2 ** 30;
  */
 export const THROTTLED_DIRTY_RATIO = 0.5;
 
-/** Returns the size of the disks that a migration must copy. */
+/**
+ * Returns the size, in bytes, of the disks that a migration must copy. Only local and ephemeral disks are
+ * copied.
+ */
 export function localBytes({ storage, disk }: InstanceGroup): number {
   return storage === "local" || storage === "ephemeral" ? disk : 0;
 }
@@ -55,9 +61,10 @@ export function downtimeLimit({ downtimeTarget, downtimeSteps = 0 }: MigrationPo
 }
 
 /**
- * Returns the fewest dirty bytes that can remain to be sent if the guest rewrites `workingSet` bytes at
- * `ratio` (above 1) times the transfer rate. QEMU checks the remainder during a round, before the guest has
- * dirtied the whole working set again. The formula is fitted to emulated guests.
+ * Returns the smallest amount of unsent memory, in bytes, that a pre-copy round reaches if the guest rewrites
+ * `workingSet` bytes at `ratio` (above 1) times the transfer rate. It is less than the working set, because
+ * QEMU checks during a round, before the guest has dirtied everything again. The formula is fitted to
+ * emulated guests.
  */
 export function leastRemainder(workingSet: number, ratio: number): number {
   return (workingSet * ratio) / (1 + ratio);
@@ -78,7 +85,10 @@ export function usedBytes({ memory, usedMemory = 1 }: InstanceGroup): number {
   return memory * usedMemory;
 }
 
-/** Returns the most memory that one round can leave dirty. */
+/**
+ * Returns the most memory, in bytes, that a guest can dirty in one pre-copy round: its working set, capped at
+ * its used memory.
+ */
 export function writableBytes(group: InstanceGroup): number {
   return Math.min(group.workingSet, usedBytes(group));
 }

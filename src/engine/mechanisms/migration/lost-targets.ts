@@ -1,7 +1,7 @@
 /**
- * Keeps a KubeVirt VM from being drained while the pod of its failed migration is on a lost node
- * (watch/drain/evacuation/evacuation.go). That pod is gone once the node returns, or once fencing or
- * responders have freed the node's pods.
+ * Keeps a drain from migrating a KubeVirt VM while the target pod of the VM's failed migration is stuck on a
+ * lost node (watch/drain/evacuation/evacuation.go). The block ends once the node returns, or once fencing or
+ * responders have removed the node's pods.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -17,7 +17,10 @@ export class LostTargets implements Mechanism {
   private readonly streams: Int32Array;
   /** For each instance, the lost host that has the pod of its failed migration, or -1. */
   private readonly targetOf: Int32Array;
-  /** For each host, the instances that have such a pod on it. */
+  /**
+   * For each host, the instances that are blocked because the target pod of their failed migration is stuck
+   * on it.
+   */
   private readonly blocked: ShortLists;
 
   constructor(context: Context, responders: Responders) {
@@ -36,7 +39,10 @@ export class LostTargets implements Mechanism {
     return this.targetOf.length > 0 && this.targetOf[instance] !== NONE;
   }
 
-  /** Handles a migration to `target` that had begun, and has failed. */
+  /**
+   * Handles the failure of a started migration to `target`. If `target` is disconnected and the platform
+   * waits for target pods to be removed, `instance` becomes blocked.
+   */
   migrationFailed(instance: number, target: number): void {
     const { model, state } = this.context;
     if (!model.clusters[model.hosts[target].cluster].migration.awaitsTargetPod) return;

@@ -126,7 +126,10 @@ export class Migrations implements Mechanism, CopyListener {
     return this.mayLeave(instance) && state.hostOf[instance] !== target && state.isOpen(target);
   }
 
-  /** Returns whether `isPossible` would hold for a suitable target. */
+  /**
+   * Returns whether `instance` can migrate off its host now. It checks the conditions of `isPossible` that do
+   * not depend on the target.
+   */
   mayLeave(instance: number): boolean {
     const { model, state } = this.context;
     const group = state.groupOf(instance);
@@ -298,7 +301,8 @@ export class Migrations implements Mechanism, CopyListener {
   }
 
   /**
-   * Counts a migration from `source` that has no target against the limits. Returns false if one is reached.
+   * Takes a slot in the concurrency limits of `source` and its cluster for a migration that has no target
+   * host. Returns false, without taking a slot, if a limit has been reached.
    */
   takeSlot(source: number): boolean {
     if (!this.hasSlotAt(source)) return false;

@@ -96,13 +96,13 @@ export class PreCopy {
    */
   private readonly free: StackSet;
   /**
-   * For each instance, the ID of the memory copy of its current or most recent live migration. The ID is an
-   * index into `instance`, `stage`, `rounds` and the arrays that follow them.
+   * For each instance, the copy slot of its current or most recent migration. A slot is an index into
+   * `instance`, `stage` and the other per-copy arrays.
    */
   private readonly copyOf: Int32Array;
   /**
-   * The instance whose memory each live-migration copy transfers. Array entries are reused, so a finished
-   * copy's entry keeps its instance until the next copy replaces it.
+   * For each copy slot, the instance whose memory is being copied. A free slot keeps its last instance until
+   * the slot is reused.
    */
   private readonly instance: Int32Array;
   /**
@@ -173,9 +173,8 @@ export class PreCopy {
   }
 
   /**
-   * Starts copying the memory of `instance` from host `source` to host `target` for a live migration. The
-   * resulting events are attributed to the incident (a failure or maintenance, with its consequences) that is
-   * being handled.
+   * Starts copying the memory of `instance` from host `source` to host `target`, after its local disks if it
+   * has any. The resulting events belong to the current incident.
    */
   begin(instance: number, source: number, target: number): void {
     const copy = this.free.pop(0);
@@ -372,8 +371,9 @@ export class PreCopy {
   }
 
   /**
-   * Starts a pre-copy round that sends `bytes`. If every further round would send the same amount, all rounds
-   * until the timeout or the next increase of the downtime limit are simulated as a single event.
+   * Starts a pre-copy round that sends `bytes`. If every further round would send the same amount, the rounds
+   * are simulated as a single event, which lasts until the timeout or the next increase of the downtime
+   * limit.
    */
   private nextRound(copy: number, bytes: number): void {
     const timeout = this.timeout[copy];

@@ -55,8 +55,8 @@ export class ReturnHome implements Mechanism {
   }
 
   /**
-   * Records whether a restarted instance is away from its home host. An instance's first host becomes its
-   * home.
+   * Records whether a restarted instance is away from its home host. Its current host becomes its home if it
+   * has no home yet, or if its cluster does not return instances after a failure.
    */
   instanceRunning(instance: number): void {
     if (!this.returnsHome(instance)) return;
@@ -70,8 +70,8 @@ export class ReturnHome implements Mechanism {
   }
 
   /**
-   * Notes whether a migrated instance is now away from its home, the host to which it should return. A move
-   * for rebalancing or for a placement rule makes the new host its home.
+   * Records whether a migrated instance is away from its home host. A move for rebalancing, overload or a
+   * placement rule makes the new host its home.
    */
   instanceMoved(instance: number): void {
     if (!this.returnsHome(instance)) return;

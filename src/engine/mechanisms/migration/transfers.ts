@@ -23,17 +23,14 @@ export class Transfers {
    * Rounds repeat when the guest rewrites its memory as fast as it is copied.
    */
   readonly repeated: Int32Array;
-  /** The size, in bytes, of the block of data that each migration's network transfer is currently sending. */
+  /** The size of each transfer's current chunk, in bytes. */
   readonly chunk: Float64Array;
   /**
    * The bytes of each transfer's current chunk that were still unsent when the method `settle` last updated
    * the transfer's progress.
    */
   readonly remaining: Float64Array;
-  /**
-   * For each migration's network transfer, the simulated time in seconds at which it began to send its
-   * current batch of bytes.
-   */
+  /** For each transfer, the simulated time, in seconds, at which it began to send its current chunk. */
   readonly began: Float64Array;
   /** The current rate of each transfer, in bytes per second. */
   readonly rate: Float64Array;
@@ -50,8 +47,8 @@ export class Transfers {
   private readonly stalled: Uint8Array;
   private readonly settledAt: Float64Array;
   /**
-   * For each migration transfer, the time in seconds at which it will finish sending its current chunk of
-   * memory if its rate does not change.
+   * For each transfer, the time in seconds at which its current chunk will be complete if its rate does not
+   * change. It is Infinity while the rate is 0 or the chunk repeats.
    */
   private readonly ends: Float64Array;
   /**
@@ -119,8 +116,7 @@ export class Transfers {
   /**
    * Starts a network transfer that sends `bytes` at up to `maxRate` bytes per second (0 for no limit). The
    * `due` callback runs when they are sent, or at the time `deadline` in seconds if that comes first. The
-   * caller can then `send` more or `end` the transfer. The transfer's events are attributed to the same root
-   * cause as the event being handled.
+   * caller can then `send` more or `end` the transfer. The transfer's events belong to the current incident.
    */
   begin(
     transfer: number,
@@ -169,7 +165,10 @@ export class Transfers {
     return state.isConnected(this.source[transfer]) && state.isConnected(this.target[transfer]);
   }
 
-  /** Starts sending the next chunk of `bytes`, which is interrupted at the time `deadline` in seconds. */
+  /**
+   * Starts sending the next chunk, of `bytes` bytes. If it is still incomplete at the time `deadline`, in
+   * seconds, `due` is called with `isSent` false.
+   */
   send(transfer: number, bytes: number, deadline: number): void {
     this.startChunk(transfer, bytes, deadline);
     this.updateEndTime(transfer);
@@ -188,7 +187,10 @@ export class Transfers {
     this.schedule(this.source[transfer]);
   }
 
-  /** Stops `transfer` from repeating after its current chunk, which is interrupted at the time `deadline`. */
+  /**
+   * Makes `transfer` stop repeating once its current chunk is sent, and sets the deadline of that chunk to
+   * the time `deadline`.
+   */
   finish(transfer: number, deadline: number): void {
     this.journal.changing(transfer);
     this.repeats[transfer] = 0;

@@ -1,6 +1,7 @@
 /**
- * KubeVirt's migrations whose target pod fits on no node. Each counts against the limits of its source and
- * its cluster until it times out, so other VMs wait (watch/migration/migration.go, `findRunningMigrations`).
+ * Simulates KubeVirt migrations whose target pod fits on no node. Until it times out, such a migration counts
+ * against the concurrent-migration limits of its source host and its cluster, so other VMs must wait
+ * (watch/migration/migration.go, `findRunningMigrations`).
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Context, Mechanism } from "../context.ts";
@@ -11,7 +12,9 @@ export class UnschedulableMigrations implements Mechanism {
   private readonly context: Context;
   private readonly migrations: Pick<Migrations, "takeSlot" | "freeSlot">;
   private readonly timer: number;
-  /** For each instance, the host at which it holds a migration slot, or -1. */
+  /**
+   * For each instance, the source host on which its unschedulable migration holds a migration slot, or -1.
+   */
   private readonly sourceOf: Int32Array;
 
   constructor(context: Context, migrations: Pick<Migrations, "takeSlot" | "freeSlot">) {
@@ -25,7 +28,10 @@ export class UnschedulableMigrations implements Mechanism {
     this.sourceOf = engine.arrays.int32(count).fill(NONE);
   }
 
-  /** Lets `instance`, which no host can take, hold a migration slot if its platform does that and has one. */
+  /**
+   * Makes `instance`, which no host can take, hold a migration slot until `pendingTimeout` expires. Does
+   * nothing if the platform has no such timeout or no slot is free.
+   */
   begin(instance: number): void {
     const { model, state, engine, events } = this.context;
     const { pendingTimeout } = model.clusters[state.clusterOf(instance)].migration;

@@ -26,14 +26,23 @@ export class OverloadCauses {
   private readonly claims: HostClaims;
   /** For each cluster, the fraction of a host's capacity above which that host is crowded. */
   readonly crowdedAbove: Float64Array;
-  /** For each host, the incident that took it out of service, which may be -1, or else `IN_SERVICE`. */
+  /**
+   * For each host that is out of service, the incident that took it out, or -1 if none is known. Other hosts
+   * have the value `IN_SERVICE`.
+   */
   private readonly closedBy: Int32Array;
   private readonly slowedBy: Int32Array;
   /** The number of hosts of each cluster that are out of service. */
   private readonly closed: Int32Array;
-  /** For each cluster, 1 if its hosts have changed since `displacedBy` was chosen. */
+  /**
+   * For each cluster, 1 if a host has left or entered service since the cluster's `displacedBy` entry was
+   * computed.
+   */
   private readonly isStale: Uint8Array;
-  /** For each cluster, the incident whose displaced instances have overloaded a host, or -1. */
+  /**
+   * For each cluster, the incident that is blamed for overload because it displaced instances from their
+   * hosts, or -1.
+   */
   private readonly displacedBy: Int32Array;
   /** For each cluster, its ongoing incident with the cause "peak load", or -1. */
   private readonly peakIncident: Int32Array;

@@ -27,9 +27,14 @@ export class Degradation implements Mechanism {
   private readonly quorumsOf: Lists;
   /** The undo log of `own` and `shortage`, which have one row per component. */
   private readonly journal: Journal;
-  /** For each instance, by component index, its shortage (see shortage.ts) on its own host, or -1. */
+  /**
+   * For each instance, indexed by component, the shortage (see shortage.ts) that it suffers because its own
+   * host is overloaded, or -1.
+   */
   private readonly own: Int32Array;
-  /** For each component, the shortage by which it is degraded, or -1. */
+  /**
+   * For each component, the shortage that degrades it, whether its own or inherited from a dependency, or -1.
+   */
   private readonly shortage: Int32Array;
   /** For each k-of-n requirement of a service, the number of its components that are degraded. */
   private readonly degradedIn: Int32Array;
@@ -133,7 +138,10 @@ export class Degradation implements Mechanism {
     return degraded > this.deps.quorums.spareVotes(quorum) ? shortage : NONE;
   }
 
-  /** Returns the shortage of the first degraded component that `service` cannot do without, or -1. */
+  /**
+   * Returns the shortage of a degraded component in the first requirement of `service` that would be unmet
+   * without its degraded components, or -1.
+   */
   private shortageOfService(service: number): number {
     const { model, parts } = this.context;
     const { services } = this.deps;

@@ -7,7 +7,10 @@
 /** The value of `granted` for an instance whose amount is not decided yet. */
 const UNDECIDED = -1;
 
-/** The claims of the instances on one host to one resource. The arrays are reused from host to host. */
+/**
+ * Holds each instance's demand, reservation and shares for one resource of one host, and divides that
+ * resource among the instances. The arrays are reused from host to host.
+ */
 export class ResourceClaims {
   /** The amount that each instance asks for, which is not negative. */
   readonly demand: Float64Array;
@@ -51,9 +54,9 @@ export class ResourceClaims {
         deficit += Math.max(0, this.floorOf(i) - perShare * shares[i]);
         surplus += Math.max(0, perShare * shares[i] - demand[i]);
       }
-      // The larger of `deficit` and `surplus` shows whether the final amount per share is lower or higher
-      // than `perShare`. The instances that contribute to that sum can therefore be fixed at their
-      // reservation or their demand.
+      // If `deficit` exceeds `surplus`, the final amount per share is below `perShare`, so instances short of
+      // their reservation get exactly that reservation. Otherwise it is at least `perShare`, so instances
+      // with a surplus get exactly their demand.
       for (let i = 0; i < count; i++) {
         if (granted[i] !== UNDECIDED) continue;
         const fair = perShare * shares[i];

@@ -1,6 +1,7 @@
 /**
- * Adds up what the instances on a host claim of its CPU and memory. Most hosts are far from full, so each
- * query first tries a bound from the host's allocated sizes, and visits the instances only if that fails.
+ * Adds up the CPU and memory that the instances on a host need. Most hosts are far from full, so each query
+ * first checks a cheap upper bound based on the allocated vCPUs and memory. It visits the instances only if
+ * that bound exceeds the capacity.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
@@ -28,9 +29,12 @@ export class HostClaims {
   readonly heldMemory: Float64Array;
   private readonly model: Model;
   private readonly state: ClusterState;
-  /** For each cluster, the largest peak demand per vCPU. It is 0 if overload has no effect there. */
+  /**
+   * For each cluster, the largest daily peak demand of any instance, in cores per vCPU. It is 0 if the
+   * cluster does not model overload.
+   */
   private readonly peakPerCpu: Float64Array;
-  /** For each cluster, the largest demand per vCPU that noise can cause. */
+  /** For each cluster, the largest demand of any instance with random noise included, in cores per vCPU. */
   private readonly burstPerCpu: Float64Array;
   /** For each cluster, the largest fraction of its configured memory that any instance occupies. */
   private readonly heldPerByte: Float64Array;
@@ -64,7 +68,10 @@ export class HostClaims {
     );
   }
 
-  /** Returns whether the running instances on `host` exceed its memory, or its cores at the daily peak. */
+  /**
+   * Returns whether the running instances on `host` need more memory than it has, or more cores than it has
+   * at the daily peak.
+   */
   isOverfull(host: number): boolean {
     const { cluster, cores } = this.model.hosts[host];
     const limit = cores * (1 + CAPACITY_CLAIM_TOLERANCE);

@@ -20,8 +20,8 @@ import { ManualRebalancing, type ReliefDeps } from "./relief.ts";
 import { CPU, encodeShortage, incidentOfShortage, MEMORY } from "./shortage.ts";
 
 /**
- * The values of `ClusterState.starved`. `UNANNOUNCED` marks an instance that is starved as soon as it starts,
- * until its host is assessed later in the same instant.
+ * The values of `ClusterState.starved`. `UNANNOUNCED` means that an instance is starved from the moment it
+ * starts, but no event has reported that yet. It lasts until the host is assessed, later in the same instant.
  */
 const SUPPLIED = 0;
 const STARVED = 1;
@@ -146,7 +146,10 @@ export class Overload implements Mechanism {
     if (this.isShort[source] === 1 || this.deps.hostClaims.lacksMemory(host)) this.assessSoon(host);
   }
 
-  /** Releases the claims of an instance that has stopped, but is still assigned to its host. */
+  /**
+   * Clears the starvation and shortage of an instance that has stopped but is still assigned to its host. The
+   * host is reassessed if it was overloaded.
+   */
   instanceLost(instance: number): void {
     const { state } = this.context;
     const host = state.hostOf[instance];
@@ -157,7 +160,10 @@ export class Overload implements Mechanism {
     this.assessSoon(host);
   }
 
-  /** Calls operators if an instance that a failure or maintenance has displaced makes `host` too full. */
+  /**
+   * Calls responders if an instance has arrived on `host` while other hosts are out of service, and `host`
+   * lacks memory or would lack CPU at the daily peak.
+   */
   private noteArrival(host: number): void {
     const { cluster } = this.context.model.hosts[host];
     if (this.causes.isWhole(cluster) || !this.deps.hostClaims.isOverfull(host)) return;
@@ -220,8 +226,9 @@ export class Overload implements Mechanism {
   }
 
   /**
-   * Divides one `resource` (CPU or memory) of `host` among its instances. Where an instance's shortfall is
-   * its largest so far, sets `lack` to the missing fraction and `shortage` to the resource.
+   * Divides one `resource` (CPU or memory) of `host` among its instances. If an instance lacks a larger
+   * fraction of this resource than `lack` already records, stores that fraction in `lack` and the resource in
+   * `shortage`.
    */
   private divide(host: number, resource: number, first: number, end: number): void {
     const { model, state } = this.context;
@@ -259,7 +266,7 @@ export class Overload implements Mechanism {
     const { state, engine, events } = this.context;
     const instance = this.assessed[i];
     const shortage = this.shortage[i];
-    // The loss of an instance that was starved earlier in this instant can have stopped this one.
+    // Starving another instance earlier in this instant may have caused this instance to stop.
     if (state.phase[instance] !== RUNNING) return;
     if (shortage !== NONE) engine.queue.incident = incidentOfShortage(shortage);
     const before = state.starved[instance];

@@ -1,8 +1,8 @@
 /**
- * Simulates responders who rebalance an overloaded cluster by hand; without them or a load balancer,
+ * Simulates responders who rebalance an overloaded cluster by hand. Without them or a load balancer,
  * displaced instances would crowd the surviving hosts permanently. They plan for the daily peak, and move an
- * instance off the fullest host whenever that lowers the higher of the source's and the target's loads. On a
- * cluster with a load balancer, they check only once, after a failure is over, so as not to undo its moves.
+ * instance off the fullest host if both hosts then have a lower load than the source had. If the cluster has
+ * a load balancer, they check only once, after a failure is over, so as not to undo its moves.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -48,8 +48,8 @@ export class ManualRebalancing {
   private readonly timer: number;
   private readonly streams: Int32Array;
   /**
-   * For each cluster, 1 if the responders' next visit starts no moves and only closes the work of the
-   * previous visit.
+   * For each cluster, 1 if the responders' next visit must start no further moves. This limits them to one
+   * round of migrations on a cluster with a load balancer.
    */
   private readonly isClosing: Uint8Array;
   /** Scratch space for the cores that each host needs at the daily peak once all planned moves are done. */
@@ -76,7 +76,10 @@ export class ManualRebalancing {
     this.memory = new Float64Array(model.hosts.length);
   }
 
-  /** Calls operators to `cluster`, unless they are already on their way. */
+  /**
+   * Calls responders to rebalance `cluster`, unless a visit is already scheduled or the overload is left to a
+   * load balancer.
+   */
   request(cluster: number): void {
     const { model, engine } = this.context;
     const { overload } = model.clusters[cluster];

@@ -9,8 +9,8 @@ import { RUNNING, STARTING } from "../../state/phases.ts";
 import type { ClusterState } from "../../state/state.ts";
 
 /**
- * Returns the other members of the affinity group that must come to `host` with `instance`, or undefined if
- * the group binds the instance to another host.
+ * Returns the other members of the affinity group that must move to `host` together with `instance`. Returns
+ * undefined if the group requires `instance` to be on a different host.
  */
 export function affinityPeersToMove(
   state: ClusterState,
@@ -43,8 +43,9 @@ function presentHostOf(state: ClusterState, member: number): number {
 }
 
 /**
- * Returns the host on which `member` will stay or arrive, or -1 if it can follow another member.
- * `isMigration` is true if that other member migrates, which takes the running members along.
+ * Returns the host that `member` will stay on or is migrating to, or -1 if it is free to follow the instance
+ * being placed. `isMigration` is true if that instance is migrating, in which case running members can move
+ * with it.
  */
 function lastingHostOf(state: ClusterState, member: number, isMigration: boolean): number {
   if (state.targetOf[member] !== NONE) return state.targetOf[member];

@@ -1,8 +1,8 @@
 /**
- * The hosts that the dedicated admission policy keeps empty, so that they receive instances only through
- * restarts. A scenario gives only their number, so the cluster's initial workers that come last in the
- * replication's host order are chosen. A host that the scenario names as an instance's only initial host is
- * chosen only if too few others exist.
+ * Tracks the failover hosts, which the dedicated admission policy keeps empty except for restarts. A scenario
+ * gives only their number. They are chosen from the workers that exist at the start, taking the last ones in
+ * the replication's host order. A host that the scenario names as an instance's only initial host is chosen
+ * only if too few others exist.
  */
 import type { Model } from "../../../model/model.ts";
 import { workersOf } from "../../../model/structure/host-roles.ts";
@@ -40,7 +40,7 @@ export class FailoverHosts {
     (this.flags as Uint8Array)[host] = Number(isFailoverHost);
   }
 
-  /** Chooses the failover hosts by the current host ranks. */
+  /** Chooses the failover hosts of each cluster according to the current host order (`state.ranks`). */
   choose(): void {
     const { flags, named } = this;
     if (flags === undefined) return;

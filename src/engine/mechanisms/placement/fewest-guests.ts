@@ -1,10 +1,11 @@
 /**
- * Chooses a node as the basic scheduler of Proxmox VE's HA does (select_service_node in Manager.pm). It takes
- * the nodes of the highest priority that satisfy the HA rules, and of those the one with the fewest guests,
- * and then the first by name. It does not check whether the guest can run there. A failed start is tried on
- * one more node (max_relocate), but a failed migration only on the same one.
+ * Chooses a node as the basic scheduler of Proxmox VE's HA does (select_service_node in Manager.pm). Among
+ * the highest-priority nodes that satisfy the HA rules, it takes the node with the fewest guests, and breaks
+ * ties by name. It does not check whether the guest can run there. A failed start is retried on one more node
+ * (max_relocate), but a failed migration is retried only on the same node.
  *
- * Proxmox VE would overload a full node. If the scenario limits a node's capacity, the next node is taken.
+ * Proxmox VE would overload a full node, whereas the model moves on to the next node if the scenario limits
+ * capacity.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { PlacementRefusal } from "../../../model/placement-refusals.ts";
@@ -21,7 +22,10 @@ const UNLISTED = -1;
 /** The number of nodes on which HA tries to start a guest. */
 const NODES_PER_RESTART = 2;
 
-/** The refusals that make a start or a migration fail on the chosen node. */
+/**
+ * The refusal reasons that make a start or a migration fail on the chosen node, and so use up an attempt. For
+ * any other reason, the node is skipped.
+ */
 const FAILURES: ReadonlySet<PlacementRefusal> = new Set([
   "host affinity",
   "CPU generation",
@@ -48,7 +52,9 @@ export class FewestGuests {
     return this.manages(instance) && (isRestart || this.context.state.phase[instance] === RUNNING);
   }
 
-  /** Returns whether `instance` is a resource of an HA that chooses by the number of guests. */
+  /**
+   * Returns whether `instance` is managed by an HA scheduler that chooses hosts by their number of guests.
+   */
   manages(instance: number): boolean {
     const { model, state } = this.context;
     const { cluster, recovery } = state.groupOf(instance);
@@ -72,7 +78,8 @@ export class FewestGuests {
       )
       .map((host) => ({
         host,
-        // A scenario can have soft rules, which Proxmox VE lacks. They are kept where possible.
+        // Proxmox VE has no soft rules, but a scenario can define them. Nodes that violate one are ranked
+        // last.
         isAvoided: Number(this.check.violatedRule(instance, host, IS_SOFT) !== NONE),
         guests: this.guestsOn(host),
         name: model.hosts[host].name,
@@ -81,7 +88,10 @@ export class FewestGuests {
       .map(({ host }) => host);
   }
 
-  /** Returns the node of `ranking` on which `instance` ends up, or -1 if HA gives up first. */
+  /**
+   * Tries the nodes of `ranking` in order, and returns the first that can take `instance`. Returns -1 if HA
+   * runs out of attempts or nodes.
+   */
   outcome(instance: number, ranking: readonly number[], options: PlacementOptions): number {
     let attempts = options.isRestart ? NODES_PER_RESTART : 1;
     for (const host of ranking) {

@@ -1,11 +1,12 @@
 /**
- * Races between moves of one anti-affinity group, as in Nova. Its scheduler sees a moving server only on its
- * source (scheduler/filters/affinity_filter.py), so it can send another member to the same host. That host
- * then refuses the move in a late check (compute/manager.py, `_validate_instance_group_policy`).
+ * Simulates races between concurrent moves in one anti-affinity group, as in OpenStack Nova. The scheduler
+ * sees a moving server only on its source host (scheduler/filters/affinity_filter.py), so it can send another
+ * member to the same target. The target then refuses the move in a late check (compute/manager.py,
+ * `_validate_instance_group_policy`).
  *
- * Until the first move has reached its host, the weighers see the same hosts for both moves, and so make the
- * same choice. Afterward they count the first server, and repeat the choice only if that host is still the
- * best.
+ * Until the first move reaches its target, the scheduler scores the hosts identically for both moves, and so
+ * chooses the same host. Afterward, the scores include the first server, so that host is chosen again only if
+ * it is still the best.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Times } from "../../../kernel/times.ts";
@@ -21,7 +22,10 @@ export class GroupRaces implements Mechanism {
   private readonly placement: Placement;
   /** For each instance that can race, the members of each of its anti-affinity groups. */
   private readonly groupsOf = new Map<number, (readonly number[])[]>();
-  /** For each instance, the time at which the target of its latest move checks its group, in seconds. */
+  /**
+   * For each instance, the time in seconds at which the target host of its latest move performs the late
+   * anti-affinity check.
+   */
   private readonly checkedAt: Times;
   /** For each instance, the time at which its latest evacuation ends, in seconds. */
   private readonly evacuatedAt: Times;
@@ -46,7 +50,10 @@ export class GroupRaces implements Mechanism {
     this.evacuatedAt = engine.arrays.times(count);
   }
 
-  /** Records that the scheduler has chosen a host for `instance`. An evacuation takes `seconds`. */
+  /**
+   * Records that the scheduler has chosen a host for `instance`. If the move is an evacuation, `seconds` is
+   * its duration.
+   */
   moveBegan(instance: number, seconds = 0): void {
     if (!this.groupsOf.has(instance)) return;
     const { now } = this.context.engine.queue;
@@ -54,7 +61,10 @@ export class GroupRaces implements Mechanism {
     this.evacuatedAt.set(instance, now + seconds);
   }
 
-  /** Returns the moving member of a group of `instance` whose target the scheduler would choose, or -1. */
+  /**
+   * Returns the anti-affinity peer that `instance` would collide with, because the scheduler would choose the
+   * host to which that peer is already moving. Returns -1 if there is none.
+   */
   rivalOf(instance: number, options: PlacementOptions): number {
     const groups = this.groupsOf.get(instance);
     if (groups === undefined) return NONE;
@@ -67,12 +77,18 @@ export class GroupRaces implements Mechanism {
     return moving.find((other) => this.targetOf(other) === host) ?? NONE;
   }
 
-  /** Returns whether the evacuation of `rival` has yet to pass its late check, and so fails too. */
+  /**
+   * Returns whether `rival` is being evacuated and has not passed the late anti-affinity check yet. If so,
+   * the race fails its evacuation too.
+   */
   failsToo(rival: number): boolean {
     return this.context.state.phase[rival] === STARTING && this.isUnchecked(rival);
   }
 
-  /** Returns the host that the scheduler chooses for `instance`, without seeing where `moving` are going. */
+  /**
+   * Returns the host that the scheduler chooses for `instance` when its anti-affinity filter cannot see the
+   * targets of the instances in `moving`.
+   */
   private choiceWithout(moving: readonly number[], instance: number, options: PlacementOptions): number {
     const { rules, hostOf, targetOf } = this.context.state;
     for (const other of moving)

@@ -91,8 +91,8 @@ export class HostCheck {
   }
 
   /**
-   * Returns why `host`, which must be in service, cannot take `instance`, or undefined if it can. Only the
-   * placement rules that pass `isEnforced` count, and none without that filter.
+   * Returns why `host`, which must be in service, cannot take `instance`, or undefined if it can. The filter
+   * `isEnforced` selects the placement rules to check. If it is omitted, no placement rules are checked.
    */
   refusal(
     instance: number,
@@ -156,8 +156,8 @@ export class HostCheck {
 
   private isExcludedByOldPod(instance: number, host: number): boolean {
     const { model, state } = this.context;
-    // A VM that an eviction restarts loses its old pod first, so that pod cannot conflict with a rule. The
-    // descheduler asks about such VMs too.
+    // If an eviction restarts the VM instead of migrating it, the old pod is deleted first and cannot
+    // conflict with a rule. This case arises because the descheduler also looks for targets for such VMs.
     if (state.groupOf(instance).eviction === "restart") return false;
     const { start, items } = state.rules.ofInstance;
     for (let i = start[instance]; i < start[instance + 1]; i++) {
@@ -182,7 +182,10 @@ export class HostCheck {
     return fitsInto(cores - state.reservedCpu[host], claim.reservedCpu) ? undefined : "CPU full";
   }
 
-  /** Returns whether a drain would fill `host` beyond its limit with `instance` and its `companions`. */
+  /**
+   * Returns whether moving `instance` and its `companions` off a draining host would raise the used memory of
+   * `host` above the cluster's `usedMemoryLimit`.
+   */
   private exceedsUsedMemory(instance: number, host: number, companions?: readonly number[]): boolean {
     const { model, state } = this.context;
     const { usedMemoryLimit } = model.clusters[model.hosts[host].cluster];

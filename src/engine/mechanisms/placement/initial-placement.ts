@@ -25,9 +25,9 @@ export interface PlacementMechanisms {
 }
 
 /**
- * Places all instances, and returns a penalty that is 0 if every instance is where the scenario specifies. An
- * instance on an unspecified host adds 1. An instance without a host adds the total number of instances, so
- * that it outweighs all misplaced ones.
+ * Places all instances, and returns a penalty that is 0 if every instance is where the scenario specifies.
+ * Each instance that is not on one of its specified hosts adds 1. Each instance without a host adds the total
+ * number of instances, so that it outweighs all misplaced ones.
  */
 export function placeAll(context: Context, placers: PlacementMechanisms): number {
   const { model, state } = context;

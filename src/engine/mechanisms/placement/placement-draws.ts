@@ -15,8 +15,8 @@ import { type PlacementMechanisms, placeAll } from "./initial-placement.ts";
  */
 const ATTEMPTS = 16;
 /**
- * The maximum number of random placements that are tried in search of a better one, if placing with the hosts
- * in scenario order gives a penalty.
+ * The maximum number of random placements that `findFallback` tries. It searches only if the placement with
+ * the hosts in scenario order has a nonzero penalty.
  */
 const SEARCH_ATTEMPTS = 32;
 
@@ -34,7 +34,10 @@ export class PlacementDraws {
   private readonly listed: SavedPlacement;
   private fallback: SavedPlacement | undefined;
 
-  /** Places the instances with ties going to the host that is listed first. The engine must be sealed. */
+  /**
+   * Places the instances, breaking ties in favor of the host that the scenario lists first. `Engine.seal`
+   * must have been called already.
+   */
   constructor(context: Context, placers: PlacementMechanisms) {
     this.context = context;
     this.placers = placers;
@@ -45,7 +48,10 @@ export class PlacementDraws {
     this.empty = penalty === 0 && isFixed(context.model) ? undefined : empty;
   }
 
-  /** Whether the scenario leaves any part of the placement to the scheduler. */
+  /**
+   * Whether each replication draws its own placement. It does unless the scenario fixes the whole placement
+   * and every instance fits on its specified host.
+   */
   get isDrawn(): boolean {
     return this.empty !== undefined;
   }
@@ -73,10 +79,10 @@ export class PlacementDraws {
   }
 
   /**
-   * Returns the best placement found with the hosts in scenario order and in a fixed series of random orders.
-   * Its `penalty` is the highest that a replication accepts: 0 if a perfect placement was found, and
-   * otherwise the lower quartile of the random placements' penalties. Requiring the minimum would give most
-   * replications the same placement.
+   * Tries the hosts in scenario order and in a fixed series of random orders, and returns the best placement.
+   * The returned `penalty` is the highest that a replication accepts. It is 0 if a perfect placement was
+   * found, and otherwise the lower quartile of the random placements' penalties. Requiring the lowest penalty
+   * would give most replications the same placement.
    */
   private findFallback(empty: Snapshot): SavedPlacement {
     let best = this.listed;

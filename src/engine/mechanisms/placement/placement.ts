@@ -39,7 +39,10 @@ export class Placement implements Mechanism {
   private readonly context: Context;
   /** 1 for each instance that is subject to a soft ("should") placement rule. */
   private readonly hasSoftRule: Uint8Array;
-  /** 1 for each instance whose affinity group or HA can choose its host instead of the strategy. */
+  /**
+   * 1 for each instance whose host may be chosen by its affinity group or by Proxmox VE's HA, rather than by
+   * the cluster's placement strategy.
+   */
   private readonly hasOwnChoice: Uint8Array;
   readonly failoverHosts: FailoverHosts;
   private readonly check: HostCheck;
@@ -48,7 +51,10 @@ export class Placement implements Mechanism {
   private readonly search = new HostSearch();
   private readonly accepts: HostFilter = (host) =>
     this.admits(host) && this.check.refusal(this.instance, host, this.options, this.isEnforced) === undefined;
-  /** Like `accepts`, for a search of the capacity index, which offers only hosts with room. */
+  /**
+   * A faster form of `accepts` for searches of the free-capacity index, whose hosts are already known to have
+   * enough CPU and memory.
+   */
   private readonly acceptsWithRoom: HostFilter = (host) =>
     this.admits(host) && this.check.acceptsWithRoom(this.instance, host, this.options, this.isEnforced);
   private readonly isEnforced: RuleFilter = ({ kind, must }) =>
@@ -106,16 +112,17 @@ export class Placement implements Mechanism {
   }
 
   /**
-   * Returns why no other host can take `instance`, as the reason of the host that passes the most checks.
-   * Returns undefined if some host can.
+   * Returns why no other host can take `instance`, or undefined if some host can. The reason is taken from
+   * the host that passes the most checks.
    */
   whyNoHost(instance: number, options: PlacementOptions): PlacementRefusal | undefined {
     return this.refusalsOf(instance, options).at(-1);
   }
 
   /**
-   * Returns the distinct reasons of all other hosts in the order of the checks, or none if some host has
-   * none.
+   * Returns the distinct reasons why the other hosts refuse `instance`, in the order of the checks. If some
+   * host can take it, the list is empty, or holds only "not chosen" if Proxmox VE's HA would not choose such
+   * a host.
    */
   refusalsOf(instance: number, options: PlacementOptions): PlacementRefusal[] {
     const { model, state } = this.context;
@@ -127,8 +134,8 @@ export class Placement implements Mechanism {
       return this.isChosenByGuests(instance, options) && !this.hasPlaceFor(instance, options)
         ? ["not chosen"]
         : [];
-    // If every host is too small, that reason is reported instead of the host affinity, which an import only
-    // derives from the size.
+    // If every host is too small, report the size rather than the host affinity, because `import` merely
+    // derives that affinity rule from the size.
     const sizes = others
       .filter((host) => state.isOpen(host) && !controllers.includes(host))
       .map((host) => sizeRefusal(model.hosts[host].size, state.groupOf(instance).minimumHost));
@@ -149,7 +156,10 @@ export class Placement implements Mechanism {
     return this.failoverHosts.has(host);
   }
 
-  /** Returns whether `host` can take `instance` other than by a restart, apart from its placement rules. */
+  /**
+   * Returns whether `host` can take `instance` in an ordinary placement or migration, ignoring placement
+   * rules.
+   */
   fits(instance: number, host: number): boolean {
     return (
       this.context.state.isOpen(host) && this.check.refusal(instance, host, DEFAULT_PLACEMENT) === undefined
@@ -176,9 +186,9 @@ export class Placement implements Mechanism {
   }
 
   /**
-   * Returns the host that Proxmox VE's HA chooses for the instance, or -1. In `whatif`, the exports do not
-   * show which scheduler HA uses, so an unsuitable choice is replaced by any suitable host. The unsuitable
-   * choice is announced if `isReported` is true.
+   * Returns the host that Proxmox VE's HA chooses for the instance, or -1. In `whatif`, the inventory does
+   * not show which scheduler HA uses, so if HA's choice cannot take the instance, another suitable host is
+   * returned. If `isReported` is true, an event reports the refused choice.
    */
   private byGuests(group: InstanceGroup, isReported: boolean): number {
     const { model, events } = this.context;

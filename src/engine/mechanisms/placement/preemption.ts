@@ -1,8 +1,9 @@
 /**
- * Preemption among VMs, as kube-scheduler applies it to their pods (pkg/scheduler/framework/preemption). On
- * each host that lacks only room, the VMs of a lower priority are assumed gone, and as many as possible are
- * then spared, the highest first. The host whose victims have the lowest priority wins, and then that with
- * the fewest. kubernetes/preemption.ts does the same for pods, which also have budgets.
+ * Simulates preemption among VMs, as kube-scheduler applies it to their pods
+ * (pkg/scheduler/framework/preemption). On each host that lacks only capacity, it assumes that all
+ * lower-priority VMs are gone, and then spares as many as possible, highest priority first. The host whose
+ * victims have the lowest priority wins, and ties go to the host with the fewest victims.
+ * kubernetes/preemption.ts does the same for pods, which also have disruption budgets.
  */
 import { isShortage } from "../../../model/placement-refusals.ts";
 import { fitsInto } from "../../state/capacity-index.ts";
@@ -66,7 +67,8 @@ export class Preemptions {
       fitsInto(free.cpu, reservedCpu) &&
       fitsInto(free.memory, reservedMemory) &&
       !state.isFull(host, 1 - free.slots);
-    // A VM with a local disk keeps its claim on its host while it is off, so its loss would free nothing.
+    // A VM with a local disk keeps its reservation on its host even while it is off, so preempting it would
+    // free nothing.
     const lower = state
       .instancesOn(host)
       .filter((vm) => state.phase[vm] >= STARTING && state.groupOf(vm).restartsElsewhere)

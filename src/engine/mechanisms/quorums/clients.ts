@@ -23,7 +23,10 @@ export interface ClientListener {
   canVote(member: number): boolean;
   /** Returns whether the member is still running, and is paused or waiting for its disk. */
   isSilent(member: number): boolean;
-  /** Called when a timer has begun or ended the blocking of the member's clients. */
+  /**
+   * Called when a timer has expired, and the member may therefore have started or stopped blocking its
+   * clients.
+   */
   blockingChanged(member: number): void;
 }
 
@@ -33,7 +36,7 @@ export class QuorumClients {
   private readonly context: Context;
   private readonly members: QuorumMembers;
   private readonly listener: ClientListener;
-  /** For each member, the timer that ends `HANGING` or `BLOCKING`. */
+  /** The first of the timers, one per member, that end the status `HANGING` or `BLOCKING`. */
   private readonly timer: number;
   private readonly stream: Int32Array;
   private readonly status: Uint8Array;

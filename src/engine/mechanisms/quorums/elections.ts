@@ -75,8 +75,9 @@ export class Elections {
 
   /**
    * Returns a voting member other than `excluded` to lead `group` without an election, or -1 if there is
-   * none. The choice is random, but a witness domain is chosen only if no other member can vote. Instances of
-   * one instance group are interchangeable, so the first eligible one is returned in place of the others.
+   * none. The choice is random, but a witness domain is chosen only if no other member can vote. If the draw
+   * picks an instance, the first eligible member of its instance group is returned, because these instances
+   * are interchangeable.
    */
   chooseLeader(group: number, excluded: number): number {
     const { state, parts } = this.context;

@@ -40,11 +40,14 @@ export class QuorumGroups implements Mechanism {
   private readonly isServing: Uint8Array;
   /** For each group that has a leader, the silent member for which its clients are waiting, or -1. */
   private readonly blocker: Int32Array;
-  /** For each leaderless group, the former leader if it may still resume without an election, or -1. */
+  /**
+   * For each group that currently has no leader, the former leader if it may still resume without an
+   * election, or -1.
+   */
   private readonly incumbent: Int32Array;
   /**
-   * For each group, the time in seconds from which its former leader (`incumbent`) needs an election to lead
-   * again.
+   * For each group, the deadline in seconds by which its former leader (`incumbent`) must return in order to
+   * resume without an election.
    */
   private readonly deposedAt: Float64Array;
   /**
@@ -118,8 +121,8 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Cuts off from `group` the members for whose component `isInside` returns false, as in a network
-   * partition, and reconnects the others.
+   * Applies a network partition to `group`. A member is cut off if `isInside` returns false for its
+   * component, and is reconnected otherwise.
    */
   confine(group: number, isInside: (part: number) => boolean): void {
     for (const severs of [false, true])
@@ -225,8 +228,8 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Returns whether any quorum member is stalled, or has been removed from its group or has lost its disk and
-   * is not replaced yet.
+   * Returns whether any member that passes `isIncluded` has a stalled disk or awaits replacement. A member
+   * needs replacement after its removal from the group or the loss of its disk.
    */
   hasUnfinishedWork(isIncluded: PartFilter): boolean {
     const { hasDisk, isEnrolled, memberPart } = this.members;
@@ -260,8 +263,8 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Updates the group of `member` after the member has joined or left the vote, or has just lost its disk. It
-   * is not called for a member that was already without a disk.
+   * Updates the group of `member` after the member has gained or lost the ability to vote, including by
+   * losing its disk. It is not called for a member that was already without a disk.
    */
   private memberChanged(member: number, up: boolean): void {
     if (up) this.memberReturned(member);
@@ -346,8 +349,8 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Lets the former leader resume, or starts an election, if enough members of a leaderless group have
-   * returned. Operators then no longer need to re-form the group, so that work is canceled.
+   * Lets the former leader resume, or starts an election, if `group` has no leader and enough members have
+   * returned. Any manual recovery of the group is then canceled.
    */
   private regain(group: number): void {
     const { model, engine } = this.context;
@@ -435,7 +438,10 @@ export class QuorumGroups implements Mechanism {
     events.partChanged(parts.firstQuorum + group, isServing);
   }
 
-  /** Adds the replacement of `member` to its group, which has a leader. */
+  /**
+   * Completes the replacement of `member`, which rejoins its group with an up-to-date disk. The group must
+   * have a leader.
+   */
   private join(member: number): void {
     const group = this.members.groupOf[member];
     this.members.hasDisk[member] = 1;

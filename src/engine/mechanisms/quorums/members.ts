@@ -43,14 +43,17 @@ export class QuorumMembers {
    * Rebuilding a group removes the members that are unavailable.
    */
   readonly isEnrolled: Uint8Array;
-  /** For each member, 1 while it is available and not severed. */
+  /** For each member, 1 while it is available and not cut off by a partition. */
   readonly up: Uint8Array;
   /**
    * For each member, `CUT_OFF_AND_UP` or `CUT_OFF_AND_DOWN` while a partition cuts it off from the side on
    * which its group continues, and otherwise 0.
    */
   readonly severed: Uint8Array;
-  /** For each member, 0 from the loss of its disk, or its removal, until it is replaced. */
+  /**
+   * For each member, 1 while it has its disk. It is 0 from the loss of the disk, or the member's removal from
+   * its group, until the member is replaced.
+   */
   readonly hasDisk: Uint8Array;
   private readonly context: Context;
 
@@ -138,8 +141,8 @@ export class QuorumMembers {
   }
 
   /**
-   * Returns whether the unavailable component `part` is paused or hung, either itself or through a VM that it
-   * is nested in. Returns undefined if it has crashed or has lost its network.
+   * Returns "pause" or "hang" if the unavailable component `part`, or a VM that it is nested in, is paused or
+   * hung. Returns undefined if it has crashed or has lost its network.
    */
   silenceOf(part: number): UnresponsiveReason | undefined {
     const { model, state, parts } = this.context;
@@ -158,7 +161,8 @@ export class QuorumMembers {
   }
 
   /**
-   * Returns whether no member of `group` is up and has its disk. A stalled or severed member counts as up.
+   * Returns whether every member of `group` is down or has lost its disk. A member that is only stalled or
+   * cut off by a partition counts as up.
    */
   areAllDown(group: number): boolean {
     for (const member of this.of[group])

@@ -1,12 +1,12 @@
 /**
- * Simulates the manual recovery of quorum groups. Operators rebuild a group that has lost its majority: they
- * form a smaller group from the surviving members, and the other members later rejoin as replacements. They
- * first wait a while for the majority to return, unless too few disks remain for that. Nor do they wait to
- * bootstrap a group whose members are all back. They restore a backup if all disks are destroyed, or if they
- * have waited in vain for a survivor while a member without its disk is up.
+ * Simulates the manual recovery of quorum groups. Responders rebuild a group that has lost its majority: they
+ * form a smaller group from the surviving members, and the others later rejoin as replacements. They first
+ * wait a while for the majority to return, unless too few disks remain or all members are back and only need
+ * a bootstrap. They restore a backup if all disks are destroyed, or if the wait ends and only members without
+ * a disk are up.
  *
- * The work starts only when responders have arrived and are on duty. If the scenario has a team, each of its
- * members works on one group at a time.
+ * The work starts only when responders have arrived and are on duty. If the scenario has a team, each
+ * responder works on one group at a time.
  */
 
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
@@ -25,7 +25,7 @@ export interface RebuildListener {
   voters(group: number): number;
   /** Returns whether all members have been down at once since the group was last available. */
   isCold(group: number): boolean;
-  /** Gives up the data of the group, and calls `restoreFromBackup`. */
+  /** Declares the data of the group lost, and calls `restoreFromBackup`. */
   loseData(group: number): void;
   /** Forms a new group from the members that are up. `isRestored` is true if its data is from a backup. */
   reform(group: number, isRestored: boolean): void;
@@ -125,10 +125,10 @@ export class QuorumRebuilds {
   }
 
   /**
-   * Handles the return of a voting member. Recovery starts immediately if the group has too few disks for a
-   * majority, or if it needs a manual bootstrap and either all members are back or a majority is back and
-   * responders have already stopped waiting. Otherwise, if the group still cannot elect a leader, responders
-   * start to wait for the other members.
+   * Handles the return of a voting member. Recovery starts immediately if too few disks remain for a
+   * majority. A manual bootstrap starts once all members are back, or once a majority is back if responders
+   * have already stopped waiting. Otherwise, if the group still cannot elect a leader, responders start to
+   * wait for the other members.
    */
   voterReturned(group: number): void {
     const { engine, model } = this.context;

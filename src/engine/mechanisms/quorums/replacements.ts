@@ -24,8 +24,8 @@ export class Replacements {
   private readonly responders: Responders;
   private readonly groups: ReplacementListener;
   /**
-   * For each member, the timer that ends the replacement work if `isUnderWay` is 1, and otherwise the wait
-   * for responders.
+   * The first of the timers, one per member. A member's timer marks the end of its replacement if
+   * `isUnderWay` is 1, and otherwise the arrival of responders.
    */
   private readonly timer: number;
   private readonly stream: Int32Array;
@@ -68,7 +68,10 @@ export class Replacements {
     this.isUnderWay[member] = 0;
   }
 
-  /** Starts the replacement of `member` afresh if its machine has returned, and cancels it otherwise. */
+  /**
+   * Cancels any replacement of `member` after its machine has gone down or come up. If the machine is up, the
+   * replacement starts again from the beginning.
+   */
   machineChanged(member: number): void {
     this.cancel(member);
     this.begin(member);

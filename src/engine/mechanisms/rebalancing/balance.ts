@@ -81,7 +81,10 @@ export class ClusterBalance {
   readonly minGap: Float64Array;
   private readonly isByClaims: boolean;
   private readonly usable: ReadonlySet<number>;
-  /** The used fraction of memory of the host at each position, if the strategy counts it. */
+  /**
+   * The used fraction of each host's memory, indexed by its position in `hosts`. It is undefined if the
+   * strategy does not count memory usage.
+   */
   private readonly memoryShare: Float64Array | undefined;
   /** The result of the last call of `claimsOn`. */
   private readonly claims = new Float64Array(3);
@@ -129,7 +132,10 @@ export class ClusterBalance {
     return this.loads.load[this.state.positionOf(host)];
   }
 
-  /** Returns the sum of the CPU and memory fractions that `instance` uses of the host at `position`. */
+  /**
+   * Returns the load that `instance` contributes on the host at `position`: its fraction of the host's CPU
+   * plus its fraction of the host's memory.
+   */
   usageAt(instance: number, position: number): number {
     const { cores, memory } = this.state.model.hosts[this.hosts[position]];
     return this.demandOf(instance) / cores + this.state.groupOf(instance).memory / memory;

@@ -3,9 +3,10 @@
  * `low-utilization`, a host's load is the largest of its reserved fractions of CPU, memory and pods, and the
  * thresholds are fixed. Under `above-mean`, the load is CPU demand, and the thresholds follow the mean load.
  *
- * A run evicts instances from the hosts over the upper threshold, lowest priority first, until they are
- * relieved or the evictions add up to the room that the underutilized hosts have below that threshold. The
- * descheduler does not choose where an instance goes, so an eviction can merely move the overload.
+ * A run evicts instances from the hosts above the upper threshold, lowest priority first. It stops when these
+ * hosts are relieved, or when the evicted instances would fill the underutilized hosts up to that threshold.
+ * The descheduler does not choose where an instance goes, so an eviction may just move the overload to
+ * another host.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { DEFAULT_PLACEMENT } from "../placement/options.ts";

@@ -22,11 +22,16 @@ export class DrsContention implements MoveFinder {
    * other clusters, or if this cluster does not model overload.
    */
   private readonly heldMemory: Float64Array;
-  /** The memory of the host at each position, in bytes. */
+  /** The memory of each host, in bytes, indexed by its position in `balance.hosts`. */
   private readonly memory: Float64Array;
-  /** For the host at each position, the allocated bytes up to which it cannot lack memory. */
+  /**
+   * For each host, indexed by position, the most memory in bytes that can be allocated to its instances
+   * without any risk of a shortage.
+   */
   private readonly safeAllocation: Float64Array;
-  /** Scratch space for the used fraction of memory of the host at each position. */
+  /**
+   * Scratch space for the used fraction of each host's memory, indexed by its position in `balance.hosts`.
+   */
   private readonly memoryUsage: Float64Array;
   instance = NONE;
   host = NONE;
@@ -48,8 +53,8 @@ export class DrsContention implements MoveFinder {
   }
 
   /**
-   * Finds the move that lowers contention most. Source hosts are tried in descending order of CPU load, and
-   * the first one with a useful move is chosen.
+   * Finds a move that lowers contention. It takes the first source host, in descending order of CPU load,
+   * that has such a move, and selects that host's best move.
    */
   find(): boolean {
     const { loads, policy } = this.balance;
@@ -72,7 +77,10 @@ export class DrsContention implements MoveFinder {
     return false;
   }
 
-  /** Returns whether moving `instance` between the hosts at two positions would raise the contention. */
+  /**
+   * Returns whether moving `instance` would raise the total contention. `from` and `to` are the positions of
+   * the source and target in `balance.hosts`.
+   */
   isHarmful(instance: number, from: number, to: number): boolean {
     const { state, hosts, loads } = this.balance;
     const hasMemory =
@@ -120,7 +128,10 @@ export class DrsContention implements MoveFinder {
     return best < 0;
   }
 
-  /** Returns the change in contention if the host at `position` gains (1) or loses (-1) `instance`. */
+  /**
+   * Returns the change in contention if the host at `position` gains `instance` (`sign` is 1) or loses it
+   * (`sign` is -1).
+   */
   private changeAt(position: number, instance: number, sign: 1 | -1): number {
     const { loads } = this.balance;
     const cpu = loads.load[position];

@@ -54,7 +54,10 @@ export class DrsMoves implements MoveFinder {
     this.exhausted = 0;
   }
 
-  /** Returns the standard deviation up to which the loads are balanced and no host can be an outlier. */
+  /**
+   * Returns the largest standard deviation of host loads that guarantees both a balanced cluster and that no
+   * host is an outlier.
+   */
   tolerated(): number {
     return toleratedDistanceFromMean(this.balance.policy.threshold) / Math.sqrt(this.balance.loads.count);
   }

@@ -1,9 +1,10 @@
 /**
  * Decides what an eviction by the Kubernetes descheduler does to an instance, and ends eviction loops.
  *
- * An instance that overloads every host is evicted in run after run. Operators are assumed to tolerate such
- * runs for the policy's `loopLimit` in total. From then on, they exempt each instance that is about to be
- * evicted again. This also bounds the number of events that a loop adds to a replication.
+ * A loop arises when an instance would overload any host, so that every descheduler run evicts it again.
+ * Operators are assumed to tolerate loops for a total time of the policy's `loopLimit`. After that, they
+ * exempt each instance that is about to be evicted again. This also bounds the number of events that a loop
+ * adds to a replication.
  */
 import type { Times } from "../../../kernel/times.ts";
 import { isDeschedulerStrategy } from "../../../model/policies/rebalancing.ts";

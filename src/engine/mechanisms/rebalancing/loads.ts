@@ -18,7 +18,7 @@ export const EXCLUDED_HOST_LOAD = Infinity;
  */
 export const ROUNDING = 1e-12;
 
-/** The largest number of entries for which a loop shifts them faster than `copyWithin`. */
+/** Up to this many array entries, shifting them with a loop is faster than calling `copyWithin`. */
 const LOOP_SHIFT_MAX = 48;
 
 export class HostLoads {

@@ -184,7 +184,8 @@ export class Rebalancing implements Mechanism {
       if (!this.rules.isBroken(rule, instance) || this.migrations.isMigrating(instance)) continue;
       const host = this.rules.hostObeying(rule, instance);
       if (host >= 0) this.request(cluster, instance, host, RULE);
-      // A restarted instance has no host yet, so only the next run can tell whether the rule is still broken.
+      // If the move restarted the instance, it has no host yet. Only the next rebalancing run can tell
+      // whether the rule is still violated.
       if (state.phase[instance] !== RUNNING) return;
     }
   }

@@ -29,7 +29,10 @@ export class RuleRepair {
     return state.phase[instance] === RUNNING && state.rules.willBeTooManyAt(rule, state.hostOf[instance]);
   }
 
-  /** Returns whether the running members of an affinity group will be on several hosts. */
+  /**
+   * Returns whether the running members of an affinity group are on more than one host, counting migrating
+   * members at their target.
+   */
   isSplit(members: readonly number[]): boolean {
     const { phase, hostOf, targetOf } = this.context.state;
     const running = members.filter((member) => phase[member] === RUNNING);

@@ -26,6 +26,7 @@ export function drawRetryTime(
   const interval = sample(retryEvery, streams, stream);
   if (backOff === 0) return now + interval;
   const wait = backOff * failures * failures * (1 + streams.uniform(stream) / 2);
-  // The back-off begins only when the attempt has failed, which takes as long as a start.
+  // The back-off begins only after the attempt has failed, and a failed attempt takes the same `handling`
+  // time as a successful start.
   return now + sample(handling, streams, stream) + Math.min(wait, interval);
 }

@@ -480,8 +480,8 @@ export class Detection implements Mechanism {
   }
 
   /**
-   * Returns the time from which failures in `cluster` can be noticed, in seconds. A host monitor that sends
-   * notifications keeps running while the management plane is down.
+   * Returns the time from which failures in `cluster` can be noticed, in seconds. It is 0 for a host monitor
+   * such as Masakari's, which keeps running while the management plane is down.
    */
   private noticesFrom(cluster: number): number {
     const { remediation } = this.context.model.clusters[cluster].recovery;

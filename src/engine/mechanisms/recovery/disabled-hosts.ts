@@ -1,7 +1,8 @@
 /**
  * Keeps a host disabled after its evacuation, as Masakari does (engine/drivers/taskflow/host_failure.py). The
- * host takes no instances until it is back and responders have enabled it through the management plane. They
- * are called when the host returns, and also enable it if they arrive sooner for a stranded instance.
+ * host takes no instances until it is back and responders have enabled it through the management plane.
+ * Responders are called when the host returns. If they arrive sooner because another instance cannot find a
+ * host, they enable it then.
  */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
@@ -59,8 +60,8 @@ export class DisabledHosts implements Mechanism {
   }
 
   /**
-   * Asks the responders to the current incident to enable the reconnected hosts of `cluster` sooner, because
-   * the cluster has run out of capacity.
+   * Handles a lack of capacity in `cluster`. The responders who handle the current incident enable its
+   * reconnected hosts, if they can do so sooner than already scheduled.
    */
   capacityLacking(cluster: number): void {
     if (this.ready.count === 0) return;

@@ -1,7 +1,7 @@
 /**
- * Answers whether enough hosts are healthy for the platform to act on a failed one. If too few are, the fault
- * probably lies elsewhere. A node health check counts workers and dedicated control-plane hosts separately.
- * Other platforms count all hosts of the cluster.
+ * Decides whether enough hosts are healthy for the platform to act on a failed host. If too few are healthy,
+ * the fault probably lies elsewhere. A medik8s node health check counts workers and dedicated control-plane
+ * hosts separately. Other platforms count all hosts of the cluster.
  */
 import { workersOf } from "../../../model/structure/host-roles.ts";
 import type { Context } from "../context.ts";

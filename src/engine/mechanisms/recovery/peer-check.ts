@@ -14,14 +14,14 @@ import type { HostHealth } from "./host-health.ts";
 /** The size of the first batch of peers, and the smallest size of later batches. */
 const LEAST_BATCH = 3;
 /**
- * Each batch after the first asks the number of remaining peers divided by this value, but at least
- * `LEAST_BATCH` peers.
+ * The divisor that sizes each batch after the first. Such a batch holds the peers left after the first batch
+ * divided by this value, but at least `LEAST_BATCH` peers.
  */
 const LATER_BATCHES = 10;
 
 /**
- * The network segments that a host can be in. `MAIN` is that of the connected hosts. All partitioned hosts of
- * a cluster count as one further segment.
+ * The network segments that a host can be in. `MAIN` contains the connected hosts, `PARTITION` contains all
+ * partitioned hosts of a cluster, and a host in `NO_NETWORK` reaches no other host.
  */
 const MAIN = 0;
 const PARTITION = 1;

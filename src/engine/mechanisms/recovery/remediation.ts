@@ -31,7 +31,8 @@ const DONE = 6;
 /** The interval at which a node health check polls for the end of an upgrade, in seconds. */
 const UPGRADE_POLL = 60;
 /**
- * The seconds that the policy's `fencing` time already includes for a self-remediating host to ask its peers.
+ * The time for a self-remediating host to ask its peers that is already included in the policy's `fencing`
+ * time, in seconds.
  */
 const LEAST_PEER_TIME = 30;
 
@@ -172,7 +173,8 @@ export class Remediation implements Mechanism {
     if (recovery.remediation !== "health-check") return undefined;
     if (recovery.pausesForUpgrades && this.isUpgrading(cluster)) return "upgrade";
     if (controllers === undefined || !controllers.includes(host)) return undefined;
-    // The remediation of a control-plane host lasts until that host is healthy again.
+    // Only one control-plane host is remediated at a time. Its remediation counts until the host is healthy
+    // again, even if it is `DONE` or `ABANDONED`.
     for (const other of controllers) if (other !== host && this.step[other] > HELD) return "controller";
     return undefined;
   }

@@ -1,7 +1,8 @@
 /**
- * Masakari's recovery method `reserved_host` (engine/drivers/taskflow/driver.py). All servers of a failed
- * host go to one reserved host, which then becomes an ordinary one. Without a reserved host, nothing is
- * evacuated. Responders are assumed to reserve the failed host instead when they enable it again.
+ * Simulates Masakari's recovery method `reserved_host` (engine/drivers/taskflow/driver.py). All instances of
+ * a failed host go to one reserved host, which then becomes an ordinary host. If no reserved host is left,
+ * nothing is evacuated. When responders enable the failed host again, they are assumed to make it a reserved
+ * host.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Context, Mechanism } from "../context.ts";
@@ -12,7 +13,7 @@ export class ReservedHosts implements Mechanism {
   private readonly context: Context;
   private readonly failoverHosts: FailoverHosts;
   private readonly isUsedIn: readonly boolean[];
-  /** For each failed host, the reserved host that was used up for it, or -1. */
+  /** For each failed host, the reserved host that was assigned to receive its instances, or -1. */
   private readonly taken: Int32Array | undefined;
 
   constructor(context: Context, failoverHosts: FailoverHosts) {
@@ -33,7 +34,10 @@ export class ReservedHosts implements Mechanism {
     return this.isNeededFor(host) && this.firstFor(host) === NONE;
   }
 
-  /** Uses up a reserved host for the evacuation of `host`, if it needs one. One must be in service. */
+  /**
+   * Assigns a reserved host to the evacuation of `host`, if it needs one, and turns the reserved host into an
+   * ordinary host. A reserved host must be in service.
+   */
   takeFor(host: number): void {
     if (this.taken === undefined || !this.isNeededFor(host)) return;
     this.taken[host] = this.firstFor(host);

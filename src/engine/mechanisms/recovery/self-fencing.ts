@@ -57,9 +57,9 @@ export class SelfFencing implements Mechanism {
 }
 
 /**
- * Returns whether `host` is not reset because its platform fences by watchdog and the host's watchdog is not
- * armed. A Proxmox VE node arms its watchdog only when it has quorum and HA guests (pve-ha-manager, LRM.pm),
- * so a node that has booted without quorum is not reset again.
+ * Returns whether the platform fences by watchdog but the watchdog of `host` is not armed, so that the host
+ * is not reset. A Proxmox VE node arms its watchdog only when it has quorum and HA guests (pve-ha-manager,
+ * LRM.pm), so a node that has booted without quorum is not reset again.
  */
 export function hasIdleWatchdog({ model, state }: Context, host: number): boolean {
   const { selfFenceAfter } = model.clusters[model.hosts[host].cluster].recovery;

@@ -6,7 +6,10 @@ import type { Context } from "../context.ts";
 
 export class SharedDelays {
   private readonly context: Context;
-  /** For each cluster, the time at which its latest delay began, and that delay, in seconds. */
+  /**
+   * For each cluster, the time at which its latest shared delay began, in seconds. `delay` holds the length
+   * of that delay.
+   */
   private readonly beganAt: Float64Array;
   private readonly delay: Float64Array;
 
@@ -18,8 +21,8 @@ export class SharedDelays {
   }
 
   /**
-   * Returns the detection delay for `host`. If another host of its cluster failed at the same time, that
-   * host's delay is reused. Otherwise the result is `drawn`.
+   * Returns the detection or fencing delay for `host`. Under Masakari, if another host of its cluster began
+   * such a delay at the same instant, that delay is reused. Otherwise the result is `drawn`.
    */
   of(host: number, drawn: number): number {
     const { model, engine } = this.context;

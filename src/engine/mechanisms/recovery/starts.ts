@@ -31,7 +31,7 @@ import { RestartShortages, WAIT_REASON_UNKNOWN, WAITS_FOR_CAPACITY, WAITS_FOR_HO
 import { StartFailures } from "./start-failures.ts";
 import { WaitingList } from "./waiting-list.ts";
 
-/** The other parts of the simulation that are called when restarting lost instances. */
+/** The mechanisms that `InstanceStarts` uses to restart lost instances. */
 export interface StartsDeps {
   readonly instances: Instances;
   readonly placement: Placement;
@@ -212,13 +212,19 @@ export class InstanceStarts {
     if (this.people.interrupt(instance)) this.enqueueForPeople(instance);
   }
 
-  /** Records that the host of the lost `instance` has returned. */
+  /**
+   * Records that the host of the lost `instance` has returned, so responders must check it before a manual
+   * start.
+   */
   hostReturnedFor(instance: number): void {
     this.journal.changing(instance);
     this.needsCheck[instance] = 1;
   }
 
-  /** Leaves the instances that still wait for their evacuation from `host` on that host, and off. */
+  /**
+   * Fails the evacuations that are still queued for `host`, which has returned. The affected instances stay
+   * on that host, powered off, and are left to responders.
+   */
   stopEvacuationOf(host: number): void {
     const { model, state } = this.context;
     this.waiting.visit(model.hosts[host].cluster, (instance) => {
@@ -650,7 +656,9 @@ export class InstanceStarts {
   }
 
   /**
-   * Returns the seconds until a deleted Node releases the pod and the volumes of `instance`, if it is lost.
+   * Returns the seconds until the pod and the volumes of `instance` are released after Kubernetes deletes the
+   * Node object of its failed host `lostOn`. Returns 0 if that host is connected or the platform does not
+   * delete Nodes.
    */
   private drawReleaseTime(instance: number, lostOn: number): number {
     const { model, state, engine } = this.context;

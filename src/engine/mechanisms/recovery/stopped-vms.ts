@@ -1,8 +1,8 @@
 /**
- * Evacuates the stopped VMs of a dead host, which occupy capacity on their new hosts, as Masakari does
- * (engine/drivers/taskflow/host_failure.py). Masakari takes the newest servers first, and a scenario does not
- * say which those are. The stopped ones therefore go first, which is the cautious order, because they can
- * take the room of a running one.
+ * Evacuates the stopped VMs of a dead host, as Masakari does (engine/drivers/taskflow/host_failure.py). They
+ * occupy capacity on their new hosts. Masakari evacuates the newest VMs first, but a scenario does not give
+ * their ages. The model therefore moves stopped VMs first, which is the pessimistic order, because they can
+ * take capacity that a running VM needs.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { sizeRefusal } from "../../../model/host-size.ts";

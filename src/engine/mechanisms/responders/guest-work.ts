@@ -28,7 +28,10 @@ export const RESET_GUEST_TASK = 2;
 export const FIX_GUEST_TASK = 3;
 const NO_WORK = 0;
 
-/** The number of queues per team: one for bulk actions and one for stuck guests, at each priority. */
+/**
+ * The number of queues per team. Each restart priority has one queue for bulk actions and one for stuck
+ * guests.
+ */
 const QUEUES = 2 * RESTART_PRIORITIES;
 
 export class GuestWork {
@@ -44,17 +47,19 @@ export class GuestWork {
   private readonly instancesOf: readonly number[][];
   private readonly durationStream: Int32Array;
   private readonly orderStream: Int32Array;
-  /** For each instance, the work that it is queued for. */
+  /**
+   * For each instance, the code of the task that it is queued for, such as `START_GUEST_TASK`, or `NO_WORK`.
+   */
   private readonly work: Uint8Array;
-  /** For each team and queue, the number of instances in it. */
+  /** The number of instances in each queue, indexed by `team * QUEUES + queue`. */
   private readonly lengths: Int32Array;
   /** For each responder, the stuck guest that the responder is repairing, or `NONE`. */
   private readonly fixing: Int32Array;
   private readonly journal: Journal;
 
   /**
-   * `taken` is called when a responder begins work on an instance. Its `until` is the time at which the
-   * instance can be started, in seconds.
+   * `taken` is called when a responder begins work on an instance. Its argument `until` is the time from
+   * which the instance may start, in seconds.
    */
   constructor(context: Context, responders: Responders, taken: (instance: number, until: number) => void) {
     this.context = context;

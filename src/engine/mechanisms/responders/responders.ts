@@ -12,7 +12,10 @@ import type { Context, Mechanism } from "../context.ts";
 import { IncidentTimes } from "./incident-times.ts";
 import { assignTeams, type ResponderTeam } from "./teams.ts";
 
-/** The bounds on the number of incidents that a team remembers, which grows with the size of the site. */
+/**
+ * The bounds on the number of recent incidents for which a team's alert and arrival times are stored. That
+ * number grows with the number of hosts.
+ */
 const INCIDENTS_MIN = 16;
 const INCIDENTS_MAX = 256;
 

@@ -1,6 +1,7 @@
 /**
- * Decides which team of responders does each kind of manual work. All clusters share one team, which is the
- * scenario's first. Only a measured recovery time gives a cluster or an instance group its own responders.
+ * Decides which team of responders does each kind of manual work. All clusters share the scenario's first
+ * team if it has a response time. Otherwise, clusters with the same response time share a team. A cluster or
+ * instance group with a measured recovery time has its own team for starting instances.
  */
 import { type Distribution, fixed, isNever } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";

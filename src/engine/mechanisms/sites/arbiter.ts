@@ -15,7 +15,10 @@ import { ALL_SITES_MASK, type SiteMap } from "./site-map.ts";
 export interface StoredCopies {
   /** Returns the hosts or the array that hold the copy of `side`, as component indices. */
   holdersOf(side: number): readonly number[];
-  /** Returns whether `side` has any up-to-date data on a host or array for which `counts` returns true. */
+  /**
+   * Returns whether `side` has any up-to-date data. Only the hosts or arrays that pass the filter `counts`
+   * are considered.
+   */
   hasCurrent(side: number, counts: (part: number) => boolean): boolean;
   /** Returns how many replicas of `side` are out of date or on an unreachable host or array. */
   missingOn(side: number): number;
@@ -42,7 +45,10 @@ const ANYWHERE = (): boolean => true;
 const ALL_SIDES = -1;
 const STOPPED = -2;
 
-/** The first timer and the state arrays that all arbiters share, with one entry per datastore. */
+/**
+ * The state that all arbiters share. Each array has one entry per datastore, and `ownerTimer` is the first of
+ * the timers, one per datastore.
+ */
 export interface ArbiterState {
   readonly ownerTimer: number;
   readonly owner: Int32Array;
@@ -104,7 +110,10 @@ export class DatastoreArbiter {
     return (this.state.sides[this.store] & (1 << side)) !== 0;
   }
 
-  /** Returns the sides of the datastore that are reachable among the sites `within`, as a bit mask. */
+  /**
+   * Returns, as a bit mask, the sides of the datastore that are reachable among the sites in the bit mask
+   * `within`.
+   */
   sidesIn(within: number): number {
     let sides = 0;
     for (let side = 0; side < this.rules.sides.length; side++)
@@ -125,8 +134,8 @@ export class DatastoreArbiter {
   }
 
   /**
-   * Counts the votes among the sites in the bit mask `within`, where the datastore's cluster continues, and
-   * starts or stops I/O accordingly.
+   * Counts the votes and starts or stops I/O accordingly. `within` is the bit mask of the sites in which the
+   * datastore's cluster keeps running.
    */
   update(within: number): void {
     const { store, state, copies } = this;
@@ -172,7 +181,10 @@ export class DatastoreArbiter {
     return (sides & 1) + (sides >> 1) + (this.hasWitnessIn(within) ? 1 : 0) >= 2;
   }
 
-  /** Ends the ownership once both sides are current again, or once the owner's data is destroyed. */
+  /**
+   * Stops treating one side as the owner of the data once both sides are up to date again, or once the
+   * owner's data is destroyed.
+   */
   private releaseOwner(sides: number, hasWitness: boolean): void {
     const { rules, copies } = this;
     const owner = this.state.owner[this.store];

@@ -17,7 +17,10 @@ export class SiteEvents extends KubernetesEvents {
   ghostsSuspected(_cluster: number, _isSuspected: boolean): void {}
   /** A scripted impairment of a failure domain, such as a link, may have begun or ended. */
   impairmentsChanged(): void {}
-  /** A stretched datastore continues on the component `site` alone, or in all its sites if that is -1. */
+  /**
+   * A stretched datastore continues to serve from the component `site` alone, or from all its sites if `site`
+   * is -1.
+   */
   storageContinues(_store: number, _site: number): void {}
   /** The component `site` now holds a majority of the votes of a datastore by itself. */
   votesMoved(_store: number, _site: number): void {}

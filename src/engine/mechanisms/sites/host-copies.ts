@@ -21,7 +21,10 @@ export class HostCopies implements StoredCopies {
   private readonly map: SiteMap;
   private readonly store: number;
   private readonly rules: Arbitration;
-  /** The first data set of the datastore, or -1 if it holds no volume. */
+  /**
+   * The index of the datastore's first data set (unit of replication), or -1 if the datastore holds no
+   * volume.
+   */
   private readonly firstSet: number;
 
   constructor(volumes: Volumes, map: SiteMap, store: number, rules: Arbitration) {
@@ -72,7 +75,10 @@ export class HostCopies implements StoredCopies {
     this.volumes.setRule(this.store, mayWrite ? whileWriting : NO_MAJORITY);
   }
 
-  /** Counts up to `most` of the datastore's replicas on `host` whose state `matches`. */
+  /**
+   * Counts the datastore's replicas on `host` whose state passes the filter `matches`, and stops counting at
+   * `most`.
+   */
   private count(host: number, matches: (state: number) => boolean, most = Infinity): number {
     const { firstOn, nextOn, state, sets } = this.volumes.replicas;
     let count = 0;

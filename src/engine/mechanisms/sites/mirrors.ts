@@ -120,7 +120,7 @@ export class Mirrors {
     const wasUp = this.isUp[store] === 1;
     this.reachable[store] = sides;
     this.isUp[store] = isUp ? 1 : 0;
-    // A pause of I/O ends before its timer only if the lost array returns.
+    // A pause of I/O lasts until the `RESUME` timer expires, unless the lost array returns first.
     const isOneAbsent = sides !== this.allSidesOf(store);
     const isPausing = hasLostOne || (queue.isPending(this.timerOf(store, RESUME)) && isOneAbsent);
     this.run(store, RESUME, isUp && wasUp && isPausing, pause);

@@ -109,8 +109,8 @@ export class Partitions implements Mechanism {
   }
 
   /**
-   * Cuts off the hosts of `cluster` that are not on `side`. The others rejoin first, so that a cluster that
-   * changes sides is never without hosts.
+   * Cuts off the hosts of `cluster` that are not on `side`. Hosts on `side` that were cut off rejoin first,
+   * so that a cluster that changes sides is never without hosts.
    */
   private severHosts(cluster: number, side: number): void {
     const { model } = this.context;

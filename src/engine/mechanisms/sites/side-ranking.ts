@@ -56,9 +56,9 @@ export class SideRanking {
   }
 
   /**
-   * Returns the side of the partition on which the hosts of `cluster` stay connected, given that its votes
-   * are counted on the side `voting`. The two can differ, because a host must reach the hosts and arrays of
-   * `voting` but need not reach its witness.
+   * Returns the side of the partition on which the hosts of `cluster` stay connected, given that its
+   * datastore votes are counted on the side `voting`. The two sides can differ, because a host must reach the
+   * hosts and arrays on `voting`, but need not reach a witness.
    */
   ofHosts(
     cluster: number,

@@ -29,9 +29,12 @@ export class SiteMap {
   private readonly impairments: Impairments;
   private readonly ofHost: Int32Array;
   private readonly ofDomain: Int32Array;
-  /** For each link, the positions of its two sites and all links between them. */
+  /**
+   * Maps each link to the indices of its two sites in `linkedSites` (`ends`), and to all parallel links
+   * between those sites (`links`).
+   */
   private readonly pairs: ReadonlyMap<number, { ends: readonly number[]; links: readonly number[] }>;
-  /** For each site, the sites from which it is cut off. */
+  /** For each site, the bit mask of the sites from which it is cut off. */
   private readonly cutFrom: Int32Array;
 
   constructor(context: Context, dependencies: Dependencies, impairments: Impairments) {
@@ -81,7 +84,10 @@ export class SiteMap {
     return found;
   }
 
-  /** Returns the remaining fraction of the bandwidth of the fastest of the parallel `links`. */
+  /**
+   * Returns the fraction of normal bandwidth that remains on the fastest of the parallel `links`, or 0 if
+   * none carries traffic.
+   */
   private speedOf(links: readonly number[]): number {
     let fastest = 0;
     for (const link of links) {

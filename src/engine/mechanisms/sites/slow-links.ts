@@ -27,13 +27,16 @@ export class SlowLinks {
   private readonly dependencies: Dependencies;
   private readonly mirrors: Mirrors;
   /**
-   * For each datastore, the timer that begins or ends its next stall. A final timer does the same for the
-   * storage arrays that hosts depend on directly.
+   * The index of the first in a block of timers, one per datastore. Each begins or ends its datastore's next
+   * stall. One extra timer at the end does the same for the storage arrays that hosts depend on directly.
    */
   private readonly timer: number;
-  /** For each datastore, the time at which its current period began, in seconds, or -1 if no link is slow. */
+  /**
+   * For each datastore, the time in seconds at which its current stall cycle began, or -1 if no link is slow
+   * enough to stall it.
+   */
   private readonly periodFrom: Float64Array;
-  /** For each host, 1 while it waits for an array in another site. */
+  /** For each host, 1 while it is stalled by a slow link to a storage array in another site. */
   private readonly isStalled: Uint8Array;
 
   constructor(

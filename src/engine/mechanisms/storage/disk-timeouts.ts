@@ -1,9 +1,8 @@
 /**
- * Times out guests whose disk I/O has stalled. Each guest draws a new timeout for each stall, so the
- * expected share of guests that a stall harms is the timeout's distribution function at the stall's length.
- *
- * Most stalls are brief pauses of many guests at once. The guests of a group that stall together therefore
- * share one timer, and draw their timeouts only if the stall outlasts the shortest possible timeout.
+ * Times out guests whose disk I/O has stalled. Each guest draws a new timeout for each stall, so a stall
+ * harms a guest with the probability that its timeout is shorter than the stall. Most stalls are brief pauses
+ * of many guests at once. The guests of a group that stall together therefore share one timer, and draw their
+ * timeouts only if the stall outlasts the shortest possible timeout.
  */
 
 import {
@@ -34,7 +33,7 @@ export class DiskTimeouts {
   private readonly isDeferred: Uint8Array;
   /** For each group, the number of instances whose draw is deferred. */
   private readonly deferred: Int32Array;
-  /** For each group, the time at which the instances whose draw is deferred stalled, in seconds. */
+  /** For each group, the time in seconds at which its deferred instances (see `isDeferred`) stalled. */
   private readonly deferredAt: Float64Array;
   private readonly journal: Journal;
 
@@ -117,7 +116,7 @@ export class DiskTimeouts {
   }
 }
 
-/** Returns a value that no sample of `distribution` is below. */
+/** Returns a lower bound on the samples of the distribution. */
 function lowerBoundOf({ kind, a, table, parts }: Distribution): number {
   if (kind === FIXED || kind === UNIFORM) return a;
   if (kind === EMPIRICAL) return table[0];

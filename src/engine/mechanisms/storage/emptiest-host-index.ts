@@ -1,4 +1,4 @@
-/** An index that finds the host of a datastore that holds the fewest bytes, without scanning all hosts. */
+/** An index that finds which of a datastore's hosts holds the fewest bytes, without scanning all hosts. */
 import type { StateArrays } from "../../../kernel/arrays.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { ReplicatedDatastore } from "../../../model/datastores.ts";

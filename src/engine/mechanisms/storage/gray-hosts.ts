@@ -16,11 +16,11 @@ import type { Context } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
 import { REPLICA_ABSENT, REPLICA_CURRENT, REPLICA_STALE, type Replicas } from "./replicas.ts";
 
-/** The number of closely spaced connection losses from which a host counts as flapping (an assumption). */
+/** A host counts as flapping after this many closely spaced connection losses (an assumption). */
 const FLAPPING_LOSSES = 3;
 /** The time after which responders reconsider a host that they could not remove, in seconds. */
 const RETRY_DELAY = 600;
-/** The shortest period of the stalls that a slow host causes, in seconds. */
+/** The minimum time from the start of one stall by a slow host to the start of the next, in seconds. */
 const MIN_PERIOD = 5;
 
 /** The callbacks through which gray failures take effect on volumes. */
@@ -133,7 +133,10 @@ export class GrayHosts {
     }
   }
 
-  /** Begins or ends a stall of the data set `set` that a slow link between sites causes. */
+  /**
+   * Records whether a slow link between sites is stalling the data set `set`, and reports any resulting
+   * change through `holdChanged`.
+   */
   holdByLink(set: number, isHeld: boolean): void {
     this.isHeldByLink[set] = isHeld ? 1 : 0;
     if (this.updateHold(set)) this.effects.holdChanged(set);

@@ -87,8 +87,8 @@ export class Rebuilds {
 
   /**
    * Returns whether the datastore of `set` may automatically give up on another missing replica and rebuild
-   * it. A striped datastore may not once less than the fraction `minIn` of its hosts are "in", which means
-   * reachable or not yet given up on.
+   * it. A striped datastore may do so only while at least the fraction `minIn` of its hosts are "in", which
+   * means reachable or not yet given up on.
    */
   mayRequestMore(set: number): boolean {
     const { store, isStriped, firstReplica } = this.sets;
@@ -145,7 +145,7 @@ export class Rebuilds {
 
   /**
    * Starts as many queued rebuilds as the per-host limits allow. It serves the source hosts one after
-   * another, in the replication's host order.
+   * another, in the order that `HostRanks` gives.
    */
   beginQueued(): void {
     const { first, owners } = this.queues;
@@ -188,14 +188,14 @@ export class Rebuilds {
     }
   }
 
-  /** Retries all waiting rebuilds, because the host that has returned may be a target for them. */
+  /** Retries all waiting rebuilds after a host has returned, because that host may be a suitable target. */
   hostReturned(): void {
     for (let set = this.nextDue(0); set !== NONE; set = this.nextDue(set + 1)) this.consider(set);
   }
 
   /**
-   * Returns the first data set (data that is replicated as one unit) with index `from` or higher that has a
-   * replica to rebuild, or -1.
+   * Returns the index of the first data set at or after `from` that has a replica to rebuild, or -1 if there
+   * is none.
    */
   private nextDue(from: number): number {
     const replica = this.due.next(this.sets.firstReplica[from]);
@@ -236,7 +236,7 @@ export class Rebuilds {
 
   /**
    * Selects the next replica of data set `set` to rebuild. Returns false if no replica both needs a rebuild
-   * and has a target host. A striped datastore rebuilds the data of its hosts in rank order.
+   * and has a target host. A striped datastore takes its replicas in the host order that `HostRanks` gives.
    */
   private chooseReplica(set: number): boolean {
     const { firstReplica, firstWitness, isStriped } = this.sets;

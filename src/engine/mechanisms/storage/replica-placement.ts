@@ -11,7 +11,10 @@ import type { HostRanks } from "../../state/host-ranks.ts";
  */
 const SAMPLED_HOSTS = 256;
 
-/** A hash function of non-negative integers that is specific to one volume. */
+/**
+ * A hash function that breaks ties between hosts when replicas are placed. Each volume has its own, which
+ * takes a non-negative integer key.
+ */
 export type ReplicaTieBreaker = (key: number) => number;
 
 /** Returns the hash function that breaks ties in the replica placement of the volume called `name`. */
@@ -51,8 +54,9 @@ export class ReplicaPlacement {
   }
 
   /**
-   * Returns a host for each replica and witness of a volume of `bytes`, all in different places (hosts or
-   * failure domains). A failure domain that acts as the witness is numbered after the hosts.
+   * Returns a host for each replica and witness of a volume of size `bytes`. No two share a place (a host or
+   * failure domain). If the witness is a failure domain, its entry is the number of hosts plus the domain's
+   * index.
    */
   place(store: ReplicatedDatastore, bytes: number, tieBreaker: ReplicaTieBreaker): number[] {
     const { replicas, witnessAt, zoneOfHost } = store;
@@ -72,7 +76,10 @@ export class ReplicaPlacement {
     return chosen;
   }
 
-  /** Returns a volume's random sample of `members`, which is valid until the next call. */
+  /**
+   * Returns a random sample of `SAMPLED_HOSTS` hosts from `members`, determined by the volume's `tieBreaker`.
+   * The next call overwrites the returned array.
+   */
   private sampleOf(members: readonly number[], tieBreaker: ReplicaTieBreaker): readonly number[] {
     const { sample, hostCount } = this;
     for (let i = 0; i < SAMPLED_HOSTS; i++) sample[i] = members[tieBreaker(hostCount + i) % members.length];
@@ -108,7 +115,7 @@ export class ReplicaPlacement {
   }
 }
 
-/** Counts the `chosen` hosts that are in the same domain as `host`. The result is 0 without `domainOf`. */
+/** Counts the `chosen` hosts that are in the same domain as `host`. Returns 0 if `domainOf` is undefined. */
 function countIn(domainOf: Int32Array | undefined, chosen: readonly number[], host: number): number {
   if (domainOf === undefined) return 0;
   let count = 0;

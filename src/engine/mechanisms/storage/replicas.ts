@@ -56,7 +56,10 @@ export class Replicas {
    * returned. They count toward the write quorum although they are not yet up to date.
    */
   readonly peered: BitSet;
-  /** For each datastore, the rule by which its volumes are available, such as `AVAILABLE_BY_REPLICA_COUNT`. */
+  /**
+   * For each datastore, the rule that decides whether its volumes are available, such as
+   * `AVAILABLE_BY_REPLICA_COUNT`.
+   */
   readonly rule: Uint8Array;
   /**
    * The replicas and witnesses (tie-breaking voters without data) that are out of date, empty or missing, or
@@ -158,8 +161,8 @@ export class Replicas {
   }
 
   /**
-   * Returns the first degraded replica (out of date, or on an unreachable or draining host) of data set `set`
-   * that is numbered `from` or higher, or -1.
+   * Returns the first replica of data set `set` at or after index `from` that is degraded (out of date, or on
+   * an unreachable or draining host), or -1 if there is none.
    */
   nextDegraded(set: number, from = this.sets.firstReplica[set]): number {
     return this.degraded.next(from, this.sets.firstReplica[set + 1]);
@@ -241,7 +244,9 @@ export class Replicas {
     return true;
   }
 
-  /** Returns whether some data of data set `set` has no current replica left, whether reachable or not. */
+  /**
+   * Returns whether any part of data set `set` has no up-to-date replica left, even on an unreachable host.
+   */
   isLost(set: number): boolean {
     return this.slotsWith(set, this.sets.firstWitness[set], this.isBehind) >= this.sets.copies[set];
   }
@@ -348,8 +353,9 @@ export class Replicas {
   }
 
   /**
-   * Returns whether data set `set` would be available under its datastore's rule without certain degraded
-   * replicas. `isGone` selects those that cannot supply data, and `isOut` those that cannot accept writes.
+   * Returns whether data set `set` would be available under its datastore's rule if some of its degraded
+   * replicas were unusable. `isGone` selects the replicas that cannot supply data, and `isOut` the replicas
+   * that cannot accept writes.
    */
   private isUpDespite(set: number, isGone: ReplicaFilter, isOut = isGone): boolean {
     const { firstReplica, firstWitness, tolerance, copies, storeIndex } = this.sets;

@@ -51,7 +51,10 @@ export class Salvages {
     return this.count[0] > 0;
   }
 
-  /** Records that some data of the data set `set` has no reachable, current replica. */
+  /**
+   * Records the time and incident at which some part of data set `set` was left with no reachable, up-to-date
+   * replica.
+   */
   allReplicasMissing(set: number): void {
     if (this.lostAt[set] !== NEVER || this.isAwaited[set] === 1) return;
     const { queue } = this.context.engine;
@@ -60,8 +63,8 @@ export class Salvages {
   }
 
   /**
-   * Records that the data set `set` has enough replicas to be available. If all of them had been missing for
-   * longer than the datastore waits for a replica, draws whether it needs a salvage.
+   * Records that data set `set` has enough replicas to be available. If all its replicas had been missing for
+   * longer than the datastore's mean I/O pause (`pause`), decides at random whether it needs a salvage.
    */
   replicasSuffice(set: number): void {
     const lostAt = this.lostAt[set];

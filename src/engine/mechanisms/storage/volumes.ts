@@ -61,8 +61,9 @@ export class Volumes implements Mechanism {
    */
   private readonly resumeTimer: number;
   /**
-   * For each replica, the timer after which a returned stale replica accepts writes again (peering, in Ceph's
-   * terms). The block is empty if no datastore has a peering time.
+   * The index of the first in a block of timers, one per replica. Each fires when a stale replica that has
+   * returned accepts writes again (peering, in Ceph's terms). The block is empty if no datastore has a
+   * peering time.
    */
   private readonly peeringTimer: number;
   private readonly pauseStream: Int32Array;
@@ -192,8 +193,8 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Returns whether any included datastore has a stale or empty replica or witness, a removed host, or a data
-   * set that awaits a salvage.
+   * Returns whether storage is still recovering in the components that `isIncluded` selects: a replica or
+   * witness is stale or empty, a host is removed from its datastore, or a data set awaits a salvage.
    */
   hasUnfinishedWork(isIncluded: PartFilter): boolean {
     const { grayHosts, salvages, sets } = this;
@@ -334,9 +335,8 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Reacts when a replica has become up to date or now needs a rebuild. `set` is the replicated data: one
-   * volume, or all volumes of a striped datastore. Checks whether that data is available, starts queued
-   * rebuilds and emits `redundancyRestored`.
+   * Updates data set `set` after one of its replicas has become up to date or has been marked for a rebuild.
+   * Reevaluates its availability, starts queued rebuilds and emits `redundancyRestored`.
    */
   private replicasChanged(set: number): void {
     this.reevaluate(set);

@@ -7,7 +7,10 @@ import { labelOf, noteOn, replicasOf, type WorkloadNotes } from "./objects.ts";
 import type { BudgetManifest } from "./schemas.ts";
 import type { WorkloadIndex } from "./workload-index.ts";
 
-/** Converts a count or percentage to scenario syntax, in which a percentage may not exceed 100%. */
+/**
+ * Converts a pod count or percentage to scenario syntax. Scenarios do not allow percentages above 100%, so
+ * these become a count based on `replicas`.
+ */
 export function podAmountOf(
   written: number | string | undefined,
   replicas: number,
@@ -79,6 +82,7 @@ function budgetOf({ spec }: { spec: Partial<BudgetManifest["spec"]> }, replicas:
   );
   const alwaysAllows = spec.unhealthyPodEvictionPolicy === "AlwaysAllow";
   if (maxUnavailable !== undefined) return { maxUnavailable, alwaysAllows };
-  // The disruption controller expects no pods for a budget without a limit, and then allows no eviction.
+  // A budget with neither limit allows no eviction, because the disruption controller computes zero expected
+  // pods for it.
   return minAvailable === undefined ? { maxUnavailable: 0, alwaysAllows } : { minAvailable, alwaysAllows };
 }

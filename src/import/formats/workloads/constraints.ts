@@ -20,7 +20,9 @@ type SelectingTerm = Pick<PodTerm, "topologyKey" | "labelSelector" | "matchLabel
 /** Matches the labels that controllers give to all pods of one revision. */
 const REVISION_LABEL = /pod-template-hash$|^controller-revision-hash$/;
 
-/** Returns the constraints of the workload at the position `id` in `index`. */
+/**
+ * Returns the pod affinity, anti-affinity and topology spread rules of the workload `index.workloads[id]`.
+ */
 export function podConstraintsOf(
   id: number,
   index: WorkloadIndex,

@@ -122,8 +122,8 @@ function ofOtherControllers(pods: readonly PodManifest[], notes: WorkloadNotes):
       else notes.unused("standalone pod", labelOf(pod));
       return [];
     }
-    // The owner of one revision, such as a ReplicaSet, loses its hash suffix below, so that the pods of all
-    // revisions form one workload.
+    // A per-revision owner, such as a ReplicaSet, has a hash suffix in its name. The suffix is removed below,
+    // so that the pods of all revisions form one workload.
     const isRevision =
       /^Replica/.test(owner.kind ?? "") &&
       Object.keys(pod.metadata.labels).some((key) => /pod-template-hash$|^deploymentconfig$/.test(key));
@@ -191,8 +191,8 @@ function workloadOfPods(
 }
 
 /**
- * Returns a workload for each running pod that no lasting controller owns. Static pods and those of VMs are
- * left out.
+ * Returns a single-pod workload for each running pod without a long-running controller, such as a bare pod or
+ * a Job's pod. Static pods and the pods of VMs are left out.
  */
 function transientWorkloads(pods: readonly PodManifest[]): RunningWorkload[] {
   return pods.flatMap((pod) => {

@@ -139,7 +139,10 @@ function noteUnusedSettings(workload: WorkloadManifest, notes: WorkloadNotes): v
   );
 }
 
-/** Completes the placement of each rack-aware entry of `workloads`, and returns `running` with the racks. */
+/**
+ * Spreads the unplaced replicas of each rack-aware workload over the racks, updating `workloads` in place.
+ * Returns a copy of `running` that gives each replica's rack.
+ */
 function placeInRacks(
   running: readonly RunningWorkload[],
   workloads: InventoryWorkload[],
@@ -178,7 +181,10 @@ function checkSize(workloads: readonly WorkloadManifest[]): void {
       );
 }
 
-/** Narrows `nodes` to those that can attach a volume that is tied to several zones or nodes. */
+/**
+ * If the workload's volumes are restricted to several zones or nodes, returns only the `nodes` that can
+ * attach them. Returns all `nodes` if there is no known restriction or no node qualifies.
+ */
 function withinReach(
   nodes: readonly KubernetesNode[],
   storage: WorkloadStorage | undefined,
@@ -188,7 +194,10 @@ function withinReach(
   return nodes.some((node) => reach.has(node)) ? nodes.filter((node) => reach.has(node)) : nodes;
 }
 
-/** Returns the initial node of each replica: that of its pod, or else one that can attach its volume. */
+/**
+ * Returns the initial node of each replica: the node where its pod runs or, failing that, an eligible node
+ * that can attach its volume.
+ */
 function placementOf(
   current: readonly (KubernetesNode | undefined)[],
   eligible: readonly KubernetesNode[],

@@ -30,10 +30,9 @@ export function labelsOfNode(node: KubernetesNode): KubernetesNode["labels"] {
 }
 
 /**
- * Returns the `nodes` that satisfy the workload's node selector and required node affinity, and whose taints
- * it tolerates. If there are none, the conditions are relaxed, with a note, until some node qualifies,
- * unless the workload is a DaemonSet.
- * `tainted` lists the nodes that only a taint excludes.
+ * Returns as `eligible` the nodes that satisfy the workload's node selector, required node affinity and
+ * tolerations, and as `tainted` the nodes that only a taint excludes. If no node is eligible, it adds a note
+ * and relaxes the conditions until one is, except for a DaemonSet.
  */
 export function eligibleNodes(
   workload: WorkloadManifest,
@@ -135,15 +134,15 @@ export function isNodePermitted(
 }
 
 /**
- * Returns the seconds for which a pod stays on an unreachable node, or undefined if admission adds the
- * default. The eviction controller uses the first toleration that matches the taint.
+ * Returns how many seconds a pod stays on an unreachable node, or undefined if the admission controller would
+ * add the default toleration. The eviction controller uses the first toleration that matches the taint.
  */
 export function tolerationSecondsOf(tolerations: readonly Toleration[]): number | undefined {
   const taint = { key: UNREACHABLE, effect: "NoExecute" };
   const first = tolerations.find((toleration) => tolerates(toleration, taint));
   if (first !== undefined) return Math.max(0, first.tolerationSeconds ?? Infinity);
-  // A toleration with the right key but another value keeps admission from adding the default one, yet does
-  // not match the taint. The pod is then evicted at once.
+  // A toleration with the right key but a different value does not match the taint, yet it stops the
+  // admission controller from adding the default toleration. The pod is then evicted at once.
   return tolerations.some((toleration) => tolerates({ ...toleration, operator: "Exists" }, taint))
     ? 0
     : undefined;

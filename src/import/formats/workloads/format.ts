@@ -98,8 +98,8 @@ export const liveKubernetesWorkloads: Format = {
 };
 
 /**
- * Returns the Kubernetes cluster in which the workloads of `owner` are simulated. Workloads that run beside
- * KubeVirt VMs are simulated only by `whatif`, so for a yearly estimate the result is then undefined.
+ * Returns the Kubernetes cluster in which the workloads of `owner` are simulated. For a KubeVirt cluster, the
+ * result is undefined except in `whatif`, which alone simulates workloads that run beside VMs.
  */
 function simulatedCluster(
   owner: ListedCluster | InventoryCluster,
@@ -111,7 +111,10 @@ function simulatedCluster(
     : undefined;
 }
 
-/** Returns a note on the releases of Flux and Argo CD, unless the files come from a running cluster. */
+/**
+ * Returns a note that lists the Flux and Argo CD releases whose manifests were not rendered. No note is
+ * needed if the files contain pods from a running cluster.
+ */
 function releasesIn({ read, pods }: Manifests): Note[] {
   const releases = Object.keys(RELEASE_KINDS).flatMap((kind) => read(kind, z.object({ metadata: METADATA })));
   if (releases.length === 0 || pods.some(({ spec }) => spec?.nodeName)) return [];
@@ -163,7 +166,8 @@ function filesByCluster(
     const best = narrowCandidates(nearestInFolderTree(folderOf(listing), likely), [
       ({ name }) => words(basename(listing.file)).includes(words(name)),
     ]);
-    // A file without pods belongs to a KubeVirt cluster if it is nearer to that cluster's files.
+    // A file without scheduled pods is assigned to a KubeVirt cluster if, in the folder tree, that cluster's
+    // files are nearer than any candidate Kubernetes cluster.
     const isSure = best.some((cluster) => cluster.files.includes(listing.file) || runsPods(cluster));
     const nearest = nearestInFolderTree(folderOf(listing), [...best, ...kubevirtFolders]);
     if (!isSure && !best.some((cluster) => nearest.includes(cluster)))

@@ -69,7 +69,7 @@ const API_GROUPS: Readonly<Record<string, RegExp>> = {
 
 const isNode = isOfKind("Node");
 
-/** Returns the kind of `item` if it is one that the import reads with workloads. */
+/** Returns the kind of `item`, or undefined if the workload importer does not read that kind or API group. */
 export function manifestKindOf(item: RawMap, { envelope }: Listing): string | undefined {
   const kind = String(item.kind || (/^(.+)List$/.exec(String(envelope.kind))?.[1] ?? kindFromFields(item)));
   if (!Object.hasOwn(API_GROUPS, kind)) return undefined;

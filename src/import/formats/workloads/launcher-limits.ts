@@ -1,7 +1,7 @@
 /**
- * Finds the KubeVirt VMs whose drain a quota or a disruption budget blocks. A migration needs quota for a
- * second pod (watch/migration/migration.go). Only the eviction of a VM that restarts reaches the budgets
- * (pod-eviction-admitter.go).
+ * Finds the KubeVirt VMs that a ResourceQuota or PodDisruptionBudget keeps from being drained. A migration
+ * needs quota for a second pod (watch/migration/migration.go). Budgets apply only to VMs that a drain
+ * restarts instead of migrating (pod-eviction-admitter.go).
  */
 import { valueAt } from "../../../scenario/paths.ts";
 import { grouped } from "../../../text/format/grouped.ts";
@@ -18,7 +18,9 @@ import type { BudgetManifest, PodManifest } from "./schemas.ts";
 /** The exported pod of each VM that has one. */
 export type Launchers = ReadonlyMap<Vm, PodManifest>;
 
-/** Matches the resources of a quota that every launcher pod may use. */
+/**
+ * Matches the ResourceQuota entries that can apply to any virt-launcher pod: the pod count, CPU and memory.
+ */
 const OF_EVERY_POD = /^(count\/)?pods$|^((requests|limits)\.)?(cpu|memory)$/;
 
 export function checkLauncherLimits(
@@ -26,8 +28,8 @@ export function checkLauncherLimits(
   manifests: Manifests,
   launchers: Launchers,
 ): void {
-  // A kind without objects still counts as exported if there are CSINodes. Every cluster has those, and only
-  // the full export command lists them.
+  // If the files contain CSINodes, a kind with no objects is taken to be empty rather than missing from the
+  // export. Every cluster has CSINodes, and only the full export command lists them.
   const isExported = (kind: string): boolean =>
     manifests.rawOf(kind).size + manifests.rawOf("CSINode").size > 0;
   if (isExported("ResourceQuota")) cluster.facts.missingInputs.delete("quotas");
@@ -144,7 +146,8 @@ function selectsLabels(
 }
 
 /**
- * Returns how many more pods `budget` lets go. `unlisted` counts its running VMs whose pods are not exported.
+ * Returns how many more pods `budget` allows to be evicted. `unlisted` is the number of running VMs that it
+ * covers but whose pods are not in the export.
  */
 function disruptionsAllowedBy(budget: BudgetManifest, { pods, rawOf }: Manifests, unlisted: number): number {
   const stated = valueAt(rawOf("PodDisruptionBudget").get(keyOf(budget.metadata)), [

@@ -1,4 +1,7 @@
-/** Reads where Longhorn keeps the replicas of its volumes, and which drains and failures they rule out. */
+/**
+ * Reads which hosts hold the replicas of Longhorn volumes, and derives how many of these hosts can be drained
+ * or lost.
+ */
 import { z } from "zod";
 import type { HostReserve } from "../../../analysis/whatif/site.ts";
 import { grouped } from "../../../text/format/grouped.ts";

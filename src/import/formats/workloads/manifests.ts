@@ -41,7 +41,7 @@ export interface Manifests {
   readonly priorityClasses: readonly PriorityClassManifest[];
   readonly services: readonly ServiceManifest[];
   readonly ingresses: readonly IngressManifest[];
-  /** Parses and returns the objects of any other kind. Each call parses them again. */
+  /** Parses and returns the objects of a kind that has no field above. The result is not cached. */
   readonly read: ObjectReader;
   /** Returns the unparsed objects of one kind, by namespace and name. */
   readonly rawOf: (kind: string) => ReadonlyMap<string, RawMap>;
@@ -55,7 +55,10 @@ export interface Manifests {
  */
 const ESSENTIAL = /^(Deployment|StatefulSet|Pod\w*|PersistentVolume\w*|StorageClass|PriorityClass)$/;
 
-/** Parses the objects in `listings`, in the order of their names. Of repeated objects, the last is used. */
+/**
+ * Parses the objects in `listings` and sorts each kind by namespace and name. If an object occurs several
+ * times, the last occurrence is used.
+ */
 export function manifestsIn(listings: readonly Listing[], notes: WorkloadNotes): Manifests {
   const ofKind = listings.map(
     (listing) => new Map(grouped(listing.items, (item) => manifestKindOf(item, listing))),

@@ -13,7 +13,10 @@ export interface NamedObject {
 
 /** Records what the import tells the user about the workloads of a cluster. */
 export interface WorkloadNotes extends Pick<Inventory, "notes" | "keepsLiveState"> {
-  /** Lists `name` among the input that is not modeled. `noun` is singular, such as "shared claim". */
+  /**
+   * Records `name` as input that the import does not model. `noun` describes it in the singular, such as
+   * "shared claim".
+   */
   readonly unused: (noun: string, name: string) => void;
 }
 
@@ -49,8 +52,9 @@ export function labelOf({ metadata }: NamedObject): string {
 }
 
 /**
- * Returns a function that lists the `objects` with a given name in a namespace. If there are none, a missing
- * namespace matches any other, because `helm template` omits the namespace of the release.
+ * Returns a function that finds the `objects` with a given name and namespace. If none matches exactly, an
+ * omitted namespace on either side matches any namespace, because `helm template` omits the release's
+ * namespace.
  */
 export function finderByName<T extends NamedObject>(
   objects: readonly T[],

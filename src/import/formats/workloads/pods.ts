@@ -23,8 +23,8 @@ export function podsByWorkload({
     const { name, namespace, labels } = pod.metadata;
     const owner = controllerOf(pod);
     if (owner?.kind && !/^(ReplicaSet|Deployment|StatefulSet|DaemonSet)$/.test(owner.kind)) return undefined;
-    // The pod of an Argo Rollout is not matched to a Deployment, because the Rollout may only borrow the
-    // template of one that has no replicas.
+    // The pod of an Argo Rollout is not matched to a Deployment. A Rollout can borrow the template of a
+    // Deployment that itself runs no replicas.
     if (labels["rollouts-pod-template-hash"]) return undefined;
     const kind = owner?.kind === "ReplicaSet" ? "Deployment" : owner?.kind;
     const isOfKind = (workload: WorkloadManifest): boolean => workload.kind === (kind ?? workload.kind);
@@ -58,7 +58,10 @@ export function controllerOf({
   return metadata.ownerReferences.find(({ controller }) => controller) ?? metadata.ownerReferences[0];
 }
 
-/** Returns the pod of each replica. The list ends at the last replica that has one. */
+/**
+ * Returns the pod of each replica, indexed by replica, with undefined for a replica without one. Trailing
+ * replicas without a pod are omitted.
+ */
 export function podsOfReplicas(
   workload: WorkloadManifest,
   pods: readonly PodManifest[],

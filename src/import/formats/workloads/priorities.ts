@@ -8,8 +8,8 @@ const SYSTEM_PRIORITIES = new Map([
 ]);
 
 /**
- * Returns the priority of the pods of `template`, and whether they preempt. `pod` is one that runs now. The
- * value is undefined if neither a class nor a pod gives it.
+ * Returns the priority of the pods of `template`, and whether they preempt other pods. `pod` is the spec of a
+ * live pod of the workload, if any. `value` is undefined if no class, pod or template gives it.
  */
 export function resolvePriority(
   template: Partial<PodTemplateSpec>,

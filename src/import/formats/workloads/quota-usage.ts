@@ -1,4 +1,6 @@
-/** Parses ResourceQuotas, and finds what a pod uses of one (pkg/quota/v1/evaluator/core/pods.go). */
+/**
+ * Parses ResourceQuotas, and computes how much of a quota a pod uses (pkg/quota/v1/evaluator/core/pods.go).
+ */
 import { z } from "zod";
 import { valueAt } from "../../../scenario/paths.ts";
 import { AMOUNT, optionalList } from "../kubernetes.ts";
@@ -6,7 +8,7 @@ import { meetsAll } from "../kubernetes-selectors.ts";
 import { podLimit, podRequest } from "./requests.ts";
 import { METADATA, missingOrNull, type PodTemplateSpec } from "./schemas.ts";
 
-/** The schema of quantities by resource name. */
+/** The schema of a map from resource names to quantities. A missing map becomes an empty one. */
 export const RESOURCE_AMOUNTS = missingOrNull(z.record(z.string(), AMOUNT)).transform(
   (amounts) => amounts ?? {},
 );
@@ -32,7 +34,7 @@ export type QuotaManifest = z.infer<typeof QUOTA>;
  */
 export const QUOTA_ROUNDING = 1 + 1e-9;
 
-/** Returns what a pod uses of a `resource` of a quota, such as `limits.memory`. */
+/** Returns how much a pod counts toward the quota on `resource`, such as `limits.memory`. */
 export function usageIn(pod: PodTemplateSpec, resource: string): number {
   if (resource === "pods" || resource === "count/pods") return 1;
   const name = resource.replace(/^(requests|limits)\./, "");

@@ -11,7 +11,10 @@ import type { WorkloadManifest } from "./schemas.ts";
 import { managingToolOf } from "./sources.ts";
 import type { WorkloadIndex } from "./workload-index.ts";
 
-/** Returns the function that describes one of the workloads in `index`. */
+/**
+ * Returns a function that gives the facts that `advise` needs about a workload in `index`, such as its
+ * disruption budget and managing tool.
+ */
 export function realWorkloadDescriber(
   { budgets, rawOf }: Manifests,
   index: WorkloadIndex,

@@ -25,7 +25,10 @@ export function podRequest(pod: PodTemplateSpec, resource: string): number {
   );
 }
 
-/** Returns the sum of the limits that `pod` states, or 0 if it has none. */
+/**
+ * Returns the effective limit of `pod` for `resource`, including the pod's overhead, or 0 if it states no
+ * limit.
+ */
 export function podLimit(pod: PodTemplateSpec, resource: string): number {
   const limit =
     pod.resources?.limits?.[resource] ?? peakOf(pod, ({ resources }) => resources?.limits?.[resource] ?? 0);
@@ -33,8 +36,8 @@ export function podLimit(pod: PodTemplateSpec, resource: string): number {
 }
 
 /**
- * Returns the largest total of `of` over the containers of `pod` that run at the same time, including init
- * containers and sidecars.
+ * Returns the peak sum of an amount over the containers of `pod` that run at the same time, including init
+ * containers and sidecars. `of` gives the amount for one container.
  */
 function peakOf(pod: PodTemplateSpec, of: (container: Pick<PodTemplateSpec, "resources">) => number): number {
   let [sidecars, initializing] = [0, 0];

@@ -41,9 +41,9 @@ const SIZE = missingOrNull(
 export const RESOURCES = missingOrNull(z.object({ requests: SIZE, limits: SIZE }));
 const PROBE = missingOrNull(z.object({ initialDelaySeconds: seconds }));
 
-/** A string, which is empty if the field has any other value. */
+/** The schema of a string that never fails: any other value becomes the empty string. */
 export const textOrEmpty = z.string().catch("");
-/** A port number, which is 0 if the field has any other value. */
+/** The schema of a port number that never fails: a value that cannot be converted to a number becomes 0. */
 export const anyPort = z.coerce.number().catch(0);
 const READ_ONLY = z.boolean().catch(false);
 const REFERENCE = missingOrNull(z.object({ name: textOrEmpty, key: textOrEmpty, optional: flag })).catch(
@@ -315,7 +315,7 @@ export type WorkloadManifest = z.infer<typeof WORKLOAD> & {
    * such workloads.
    */
   readonly transient?: "Job" | "Pod";
-  /** The names of the claims of each replica, if live pods are their only source. */
+  /** The names of each replica's PersistentVolumeClaims. It is set if they are known only from live pods. */
   readonly claimsOfReplicas?: readonly (readonly string[])[];
   /** What the operator's resource says about the workload, if the files have that resource. */
   readonly operated?: {
@@ -324,7 +324,10 @@ export type WorkloadManifest = z.infer<typeof WORKLOAD> & {
     readonly isSynchronous?: boolean;
     /** The number of standbys without which the primary accepts no writes. */
     readonly requiredStandbys?: number;
-    /** The settings of `failover` that differ from the manager's defaults. */
+    /**
+     * The values for the scenario key `failover` that differ from the defaults of the failover manager, such
+     * as Patroni.
+     */
     readonly failover?: Readonly<Record<string, unknown>>;
     /** The number of pods that hold data and can be lost without an outage. */
     readonly spare?: number;

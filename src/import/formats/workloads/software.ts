@@ -89,8 +89,8 @@ function runningContainersOf({ spec }: WorkloadManifest): PodContainer[] {
 }
 
 /**
- * Returns what suggests that a workload is a store, such as "its name", if no image, command or setting shows
- * it.
+ * Returns the hint by which a workload would be taken for a store: a port, or else "its name". Returns
+ * undefined if an image, command or setting confirms that it is a store.
  */
 export function storeGuessOf(
   workload: WorkloadManifest,
@@ -143,7 +143,10 @@ export function carriesRequests({ metadata, spec }: ServiceManifest): boolean {
   return !isForMetrics(metadata.name) && !(ports.length > 0 && ports.every(({ name }) => isForMetrics(name)));
 }
 
-/** Returns the image without its registry and tag. A generic name keeps its folder, as in mssql/server. */
+/**
+ * Returns the last part of the image's path, without its tag. A generic name keeps the preceding part too, as
+ * in mssql/server.
+ */
 function imageNameOf({ image }: PodContainer): string {
   const path = image.split("@")[0].split("/");
   const [name] = path[path.length - 1].split(":");
@@ -152,7 +155,10 @@ function imageNameOf({ image }: PodContainer): string {
     : name;
 }
 
-/** Returns the words of each command that a container runs, without the folders of paths. */
+/**
+ * Splits a container's command and arguments into shell commands, and each command into words. Paths are
+ * reduced to their file names.
+ */
 export function commandsOf({ command, args }: PodContainer): string[][] {
   return [...command, ...args]
     .join(" ")
@@ -251,7 +257,7 @@ export function keepsDataOnHost(workload: WorkloadManifest, services: readonly S
         !readOnly && !AUXILIARY_PATH.test(mountPath) && !SYSTEM_PATH.test(mountPath),
     );
   const isForData = ({ mountPath }: (typeof mounts)[number]): boolean => DATA_PATH.test(mountPath);
-  // Unrecognized software counts as a store if the directory is named for data.
+  // Software that is not recognized as a store qualifies only if the mount path suggests data, such as /data.
   const forData = softwareOf(workload, services).endsWith("store")
     ? narrowCandidates(mounts, [isForData])
     : mounts.filter(isForData);

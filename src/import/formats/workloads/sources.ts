@@ -4,8 +4,8 @@ import { forDisplay } from "../../files/table.ts";
 import type { PodLabels } from "./schemas.ts";
 
 /**
- * Each tool, the noun for what it installs, and the labels and annotations that hold the name of the
- * installation. A tool that drives another comes first, as Flux does before Helm.
+ * Each entry has a tool, its term for an installation, and the label or annotation keys that hold the
+ * installation's name. A tool that drives another comes first, as Flux does before Helm.
  */
 const TOOLS: readonly (readonly [tool: string, noun: string, keys: readonly string[]])[] = [
   ["Argo CD", "application", ["argocd.argoproj.io/instance", "argocd.argoproj.io/tracking-id"]],

@@ -31,7 +31,7 @@ const LOCAL =
 const ZONAL =
   /^(ebs\.csi\.aws\.com|pd\.csi\.storage\.gke\.io|disk\.csi\.azure\.com|kubernetes\.io\/(aws-ebs|gce-pd|azure-disk))$/;
 const CEPH = /\.csi\.ceph\.com$/;
-/** Matches Rook's drivers, which have its namespace as a prefix, and its usual class names. */
+/** Matches Rook's usual storage class names, and its CSI drivers, whose names begin with Rook's namespace. */
 const ROOK = /.\.(rbd|cephfs)\.csi\.ceph\.com$|\brook\b|^ocs-storagecluster-ceph|^ceph-(block|filesystem)$/;
 const ZONE_KEY = /zone$/i;
 const NODE_KEY = /(hostname|node(name)?)$/i;
@@ -80,7 +80,9 @@ export class ClusterVolumes {
   readonly #claims: (name: string, namespace?: string) => ClaimManifest[];
   readonly #volumes: (name: string | undefined) => VolumeManifest[];
   readonly #volumesByClaim: Map<string | undefined, VolumeManifest[]>;
-  /** The claims that an earlier workload mounts, by namespace and name. */
+  /**
+   * The claims of the workloads processed so far, as "namespace/name". It is used to detect shared claims.
+   */
   readonly #mounted = new Set<string>();
 
   constructor(manifests: Manifests, nodes: readonly KubernetesNode[], notes: WorkloadNotes) {

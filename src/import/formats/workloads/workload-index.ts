@@ -48,7 +48,10 @@ export class WorkloadIndex {
     return this.#namespaces.size > 0;
   }
 
-  /** Returns the workloads in `scopes` that meet `requirements`, and whose namespaces match `namespaces`. */
+  /**
+   * Returns the positions of the workloads whose pod labels meet `requirements`. `scopes` lists the
+   * namespaces to search, and `namespaces` is an optional selector on namespace labels.
+   */
   matching(
     requirements: readonly LabelRequirement[],
     scopes: readonly string[],

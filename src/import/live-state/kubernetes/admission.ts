@@ -7,7 +7,7 @@ import { textOf } from "../../../text/json/values.ts";
 import { forDisplay } from "../../files/table.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
-/** Every cluster has these classes, so a list without them is partial. */
+/** Matches the built-in priority classes. Every cluster has them, so an export without them is incomplete. */
 const BUILT_IN = /^system-(cluster|node)-critical$/;
 const NAMESPACE_SELECTORS = ["scheduler.alpha.kubernetes.io/node-selector", "openshift.io/node-selector"];
 
@@ -19,8 +19,8 @@ export function checkPriorityClasses(cluster: LiveCluster): void {
   const names = cluster.manifests.priorityClasses.map(({ metadata }) => metadata.name);
   const isWhole = names.some((name) => BUILT_IN.test(name));
   for (const live of cluster.movablePods) {
-    // The class is read from the template, because the live pod's class may only have been the default at the
-    // time.
+    // The class is read from the template, because a live pod may have received its class only as the default
+    // when it was created.
     const name = live.successor.selecting[0].priorityClassName;
     if (!name || BUILT_IN.test(name) || names.includes(name)) continue;
     const messageSuffix = `gets no successor, because its priority class ${name} does not exist`;
@@ -30,8 +30,8 @@ export function checkPriorityClasses(cluster: LiveCluster): void {
 }
 
 /**
- * Finds the pods that lack the node selector of their namespace. Their replacements get it, unless the
- * admission plugin is off.
+ * Records a gap for each pod that lacks the node selector of its namespace. Admission adds that selector to
+ * the pod's replacement, unless the plugin is disabled.
  */
 export function checkNamespaceSelectors(cluster: LiveCluster): void {
   for (const live of cluster.movablePods) {

@@ -1,6 +1,7 @@
 /**
- * Corrects a model in which NotReady nodes take the API down, although the API has answered the export.
- * Static pods use the network of their host, so they also work on a node whose network plugin is not ready.
+ * Corrects a model in which NotReady nodes take the Kubernetes API down, although the export proves that the
+ * API was up. Static pods use the network of their host, so they also work on a node whose network plugin is
+ * not ready.
  */
 import { isReady } from "../../formats/workloads/pods.ts";
 import type { PodManifest } from "../../formats/workloads/schemas.ts";

@@ -47,14 +47,14 @@ export function addBudgets(cluster: LiveCluster): LiveBudget[] {
   );
   for (const live of cluster.pods) {
     const count = counts.get(live)?.length ?? 0;
-    // A pod with several budgets cannot be evicted. Any other pod loses the estate's budget, unless an
-    // operator manages it: the budget that the operator is known to create is still assumed if the exports
-    // have none.
+    // A pod that several budgets select cannot be evicted. For any other pod, the budget from the estate is
+    // cleared, unless an operator manages the pod. The budget that such an operator is known to create is
+    // still assumed if the exports have none.
     if (count > 1) cluster.vary(live, { workload: { budget: NO_EVICTION } });
     else if (!live.workload.operated) cluster.vary(live, { workload: { budget: undefined } });
   }
-  // A budget does not decide the eviction of a database's pods. Their operator moves the primary role off a
-  // cordoned node, and its budgets follow the roles.
+  // The pods of an operator-managed database are exempt from budgets. The operator moves the primary role off
+  // a cordoned node, and its budgets select pods by role, so they move with it.
   const isGoverned = (live: LivePod): boolean =>
     counts.get(live)?.length === 1 && !live.workload.operated?.failover;
   return selections.map((selection) => addBudget(cluster, selection, selection.pods.filter(isGoverned)));
@@ -127,7 +127,10 @@ function assume(
     });
 }
 
-/** Returns whether a budget selects only some pods of a workload that an operator seems to manage. */
+/**
+ * Returns whether a budget seems to select pods by a role that an operator can move: it selects only some
+ * pods of a workload, and there are signs of an operator.
+ */
 function followsRole({ pods }: BudgetSelection, raw: unknown, all: readonly LivePod[]): boolean {
   const [first] = pods;
   if (first === undefined || !all.some((live) => live.workload === first.workload && !pods.includes(live)))

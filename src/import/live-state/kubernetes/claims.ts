@@ -50,7 +50,10 @@ export function checkDeletedClaims(cluster: LiveCluster): void {
     }
 }
 
-/** Finds the pods whose volume no replacement could attach, as after its zone was renamed. */
+/**
+ * Finds the pods whose replacement could not attach their volume, for example because the volume is lost or
+ * its zone was renamed.
+ */
 export function checkLostVolumes(cluster: LiveCluster): void {
   for (const live of cluster.movablePods)
     for (const [name, { unreachable }] of cluster.claimsOf(live.pod)) {

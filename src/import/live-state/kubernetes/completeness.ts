@@ -1,4 +1,4 @@
-/** Recognizes an export that lacks pods, above all because `-A` was left out. */
+/** Detects an export that lacks pods, usually because kubectl was run without `-A`. */
 import { valueAt } from "../../../scenario/paths.ts";
 import { pluralize } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
@@ -8,7 +8,7 @@ import type { LiveCluster } from "./live-cluster.ts";
 
 const NAMES_MAX = 3;
 
-/** The sources of volumes that a node never attaches. */
+/** The volume types that never need to be attached to a node. */
 const UNATTACHED = ["configMap", "secret", "projected", "downwardAPI", "emptyDir", "hostPath"];
 const REMEDY = "Export again with -A.";
 
@@ -18,8 +18,8 @@ export function checkCompleteness(cluster: LiveCluster): void {
 }
 
 /**
- * Compares each node's `volumesInUse`, which lists its mounted attachable volumes, with its exported pods.
- * The list of a NotReady node is out of date.
+ * Records a gap if a node's `volumesInUse`, which lists its mounted attachable volumes, has more entries than
+ * its exported pods explain. NotReady nodes are skipped, because their list is out of date.
  */
 function checkVolumesInUse(cluster: LiveCluster): void {
   const { draft, manifests, nodes } = cluster;

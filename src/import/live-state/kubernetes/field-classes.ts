@@ -13,10 +13,16 @@ export interface UndecidedField {
   readonly applies?: (value: unknown, owner: JsonFields) => boolean;
 }
 
-/** The fields of one type of the API. Each is in exactly one class. */
+/**
+ * The classification of the fields of one Kubernetes API type. Each field is listed under exactly one of the
+ * properties below.
+ */
 export interface TypeFields {
   readonly simulated?: string;
-  /** The fields whose own fields are classified under another type. */
+  /**
+   * Maps each field that holds an object to the name of the type under which that object's fields are
+   * classified.
+   */
   readonly nested?: Readonly<Record<string, string>>;
   /**
    * The fields that cannot affect a drain. Each key is a reason, and its value lists the fields to which that
@@ -33,7 +39,7 @@ const PREFERENCE = "A preference cannot keep a pod Pending.";
 const REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 const PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
-/** The sources of volumes that a node attaches, and that only some nodes may reach. */
+/** The volume types that must be attached to a node, and that may be reachable from only some nodes. */
 const DISKS = `awsElasticBlockStore azureDisk cinder fc flexVolume flocker gcePersistentDisk iscsi
   photonPersistentDisk portworxVolume rbd scaleIO storageos vsphereVolume`;
 const SHARES = "azureFile cephfs glusterfs quobyte";
@@ -213,7 +219,10 @@ export const KUBERNETES_FIELDS: Readonly<Record<string, TypeFields>> = {
   },
 };
 
-/** The kinds whose `spec` is classified, under the name of the kind followed by "Spec". */
+/**
+ * The kinds whose `spec` is classified. `KUBERNETES_FIELDS` lists each under its name followed by "Spec",
+ * such as PodSpec.
+ */
 export const CLASSIFIED_KINDS =
   splitFieldList(`Pod Deployment StatefulSet DaemonSet Job PodDisruptionBudget Node
   PersistentVolumeClaim PersistentVolume ResourceQuota LimitRange CSINode`);

@@ -27,7 +27,7 @@ const SETTLED = new Map(
     new Set([simulated, ...Object.values(harmless)].flatMap((list) => splitFieldList(list))),
   ]),
 );
-/** The kinds whose fields concern only their own pods. */
+/** Matches the kinds whose fields are checked pod by pod, because they affect only the object's own pods. */
 const WITH_PODS = /^(Pod|Deployment|StatefulSet|DaemonSet|Job)$/;
 
 function isSet(value: unknown): boolean {

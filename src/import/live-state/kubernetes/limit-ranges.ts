@@ -54,7 +54,10 @@ export function checkLimitRanges(cluster: LiveCluster, ranges: LimitRangesByName
 
 type LimitItem = z.infer<typeof LIMIT>;
 
-/** Returns what `limit` refuses about a pod, as a noun phrase. */
+/**
+ * Returns a noun phrase that describes how `pod` violates one entry of a LimitRange, or undefined if it
+ * complies.
+ */
 function violationOf(pod: PodTemplateSpec, limit: LimitItem): string | undefined {
   const names = Object.keys({ ...limit.min, ...limit.max, ...limit.maxLimitRequestRatio, ...limit.default });
   const sizes =

@@ -47,7 +47,7 @@ export interface LivePod {
 export interface LiveBudget {
   readonly manifest: BudgetManifest;
   readonly pods: readonly LivePod[];
-  /** The number of `pods` that must stay ready, by the budget's own limit. */
+  /** The number of `pods` that must stay ready to satisfy the budget. */
   readonly desired: number;
 }
 
@@ -57,7 +57,7 @@ export class LiveCluster {
   /** The index of the cluster in the model. */
   readonly index: number;
   readonly manifests: Manifests;
-  /** The host of the model for each node. */
+  /** Maps each node to the index of its host in the model. */
   readonly nodes: ReadonlyMap<KubernetesNode, number>;
   readonly pods: LivePod[] = [];
   readonly missingInputs = new Set<CheckName>();
@@ -109,9 +109,9 @@ export class LiveCluster {
   }
 
   /**
-   * Records that `check` lacks its input if the exports have no object of `kind`, unless they have CSINodes.
-   * Every cluster has CSINodes and only the full export command requests them, so their presence shows that
-   * the cluster really has no such object.
+   * Marks the input of `check` as missing if the exports have neither an object of `kind` nor a CSINode.
+   * Every cluster has CSINodes, and only the full export command requests them. If they are present, the
+   * cluster therefore really has no object of `kind`.
    */
   requireKind(check: CheckName, kind: string): void {
     const { rawOf } = this.manifests;
@@ -138,7 +138,7 @@ export class LiveCluster {
     this.vary(pod, { workload: { allowed: new Uint8Array(this.draft.model.hosts.length) } });
   }
 
-  /** Adds a gap that matters if one of `pods` is disturbed. */
+  /** Records a gap that applies only if a drain or failure affects one of `pods`. */
   doubt(pods: readonly LivePod[], check: CheckName, text: string, others: Partial<SiteGap> = {}): void {
     this.draft.gaps.push({ text, check, instances: pods.map(({ replica }) => replica), ...others });
   }

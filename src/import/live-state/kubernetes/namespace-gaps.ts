@@ -23,7 +23,10 @@ function gapOn(pods: readonly LivePod[], check: CheckName, text: string): SiteGa
   return { text, check, instances: pods.map(({ replica }) => replica) };
 }
 
-/** Finds the Services that select pods by a label that their successors lack, such as a role. */
+/**
+ * Returns a gap for each Service that selects only some pods of a workload, for example by role, because the
+ * exports do not say whether another replica takes over. Operator-managed workloads are skipped.
+ */
 function narrowServices({ services }: Manifests, podsIn: PodsByNamespace): SiteGap[] {
   return services.flatMap(({ metadata, spec }) => {
     const selector = exactLabelRequirements(spec?.selector ?? {});

@@ -13,7 +13,7 @@ import { attachLimitsOf } from "./claims.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 import { ATTACHMENT_PREFIX, HOST_PORT_PREFIX, type PodRequests, requestsIn, requestsOf } from "./requests.ts";
 
-/** The taints by which the kubelet or an autoscaler keeps new pods off a node. */
+/** Matches the taints by which the kubelet or an autoscaler keeps new pods off a node. */
 const CLOSING_TAINT =
   /^node\.(cloudprovider\.)?kubernetes\.io\/(?!not-ready|unreachable)|^ToBeDeletedByClusterAutoscaler$/;
 

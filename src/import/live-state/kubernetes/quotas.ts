@@ -26,7 +26,9 @@ export function checkQuotas(cluster: LiveCluster): void {
   }
 }
 
-/** A pod that the controller of the workload `label` still tries to create. */
+/**
+ * A pod that its controller wants but has not been able to create yet. `label` is the name of its workload.
+ */
 interface MissingPod extends Pick<Successor, "spec" | "raw"> {
   readonly label: string;
   readonly namespace: string;

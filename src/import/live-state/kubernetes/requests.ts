@@ -1,4 +1,7 @@
-/** Expresses all that a pod occupies on its node as requests, including host ports and attached volumes. */
+/**
+ * Expresses everything that a pod occupies on its node as resource requests, including host ports and
+ * attached volumes.
+ */
 import { POD_SLOT } from "../../../analysis/whatif/site.ts";
 import type { ReplicaVariant } from "../../../model/instances.ts";
 import { otherRequests, podRequest } from "../../formats/workloads/requests.ts";
@@ -8,8 +11,8 @@ import type { LiveCluster } from "./live-cluster.ts";
 export type PodRequests = ReadonlyMap<string, number>;
 
 /**
- * The prefix of the resource names that stand for host ports. Each node has one unit of each. The port number
- * and the protocol follow the prefix.
+ * The prefix of the resource names that stand for host ports. It is followed by the port number and, unless
+ * it is TCP, the protocol. Each node offers one unit of each port.
  */
 export const HOST_PORT_PREFIX = "free host port ";
 /**

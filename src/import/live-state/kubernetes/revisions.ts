@@ -21,7 +21,7 @@ const FAILING =
 export interface NextRevision {
   /** A live pod of the revision, if there is one. */
   readonly example?: PodManifest;
-  /** True if the template of the workload describes the revision. */
+  /** True if the workload's current pod template describes this revision. */
   readonly isOfTemplate: boolean;
   /**
    * Set if this revision differs from the pod's current one. It has the revision's name and its live pods.

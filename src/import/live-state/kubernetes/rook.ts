@@ -12,12 +12,16 @@ import { type LiveBudget, type LiveCluster, type LivePod, withVariants } from ".
 const OSD = "rook-ceph-osd";
 /** The daemons that serve only their own node. */
 const AGENT = /^rook-ceph-(crashcollector|exporter)$/;
-/** The labels of the failure domains above a host that a pool can have, from the largest. */
+/**
+ * The OSD labels for the Ceph failure domains that are larger than a host, from the largest to the smallest.
+ */
 const WIDER_DOMAINS = ["zone", "datacenter", "room", "row", "rack", "chassis"].map(
   (level) => `topology-location-${level}`,
 );
 
-/** Returns true for the budget that Rook has while all OSDs are up. */
+/**
+ * Returns true for the default disruption budget of the OSDs, which Rook maintains while all of them are up.
+ */
 export function isOsdBudget({ metadata }: BudgetManifest): boolean {
   return metadata.name === OSD;
 }
@@ -74,8 +78,8 @@ export function joinRookServices(
   const isOfOsds = ({ manifest }: LiveBudget): boolean => manifest.metadata.name.startsWith(OSD);
   for (const { manifest, pods, desired } of ofRook.filter((budget) => !isOfOsds(budget))) {
     const terms = [{ need: Math.min(pods.length, Math.max(1, desired)), parts: pods.map(partOf) }];
-    // Each daemon's own service takes the shared requirement, because a client that names one Ceph monitor
-    // can use any of them.
+    // The service of each daemon gets the requirement of the whole group, because a client that names one
+    // Ceph monitor can use any of them.
     for (const service of pods.flatMap(servicesOf))
       draft.model.services[service] = { ...draft.model.services[service], terms };
     const name = keyOf(manifest.metadata).replace(/-pdb$/, "");

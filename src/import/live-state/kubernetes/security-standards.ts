@@ -19,7 +19,7 @@ interface SecuredPod {
 interface SecurityControl {
   /** What the control forbids, as a noun phrase. */
   readonly forbids: string;
-  /** The minor version that introduced it. */
+  /** The minor version of Kubernetes that introduced the control. */
   readonly since?: number;
   /** True if pods for Windows are exempt, as they are since 1.25. */
   readonly isForLinux?: true;
@@ -28,7 +28,7 @@ interface SecurityControl {
 
 const DEFAULT_CAPABILITY =
   /^(AUDIT_WRITE|CHOWN|DAC_OVERRIDE|FOWNER|FSETID|KILL|MKNOD|NET_BIND_SERVICE|SET(FCAP|GID|PCAP|UID)|SYS_CHROOT)$/;
-/** The safe kernel parameters, each with the minor version since which they are allowed. */
+/** The safe kernel parameters, each with the first minor version of Kubernetes that allows it. */
 const SAFE_SYSCTLS: readonly (readonly [RegExp, number])[] = [
   [/^kernel\.shm_rmid_forced$/, 0],
   [/^net\.ipv4\.(ip_local_port_range|ip_unprivileged_port_start|tcp_syncookies|ping_group_range)$/, 0],

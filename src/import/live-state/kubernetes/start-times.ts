@@ -5,8 +5,8 @@ import { MINUTE } from "../../../text/units.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
 /**
- * The longest start time that is believed. A pod that became ready later is assumed to have been ready
- * before, and to have lost that state in between.
+ * The longest plausible start time. A pod that seems to have taken longer is assumed to have been ready
+ * earlier, and then to have lost and regained its readiness.
  */
 const START_TIME_MAX = 30 * MINUTE;
 
@@ -20,8 +20,8 @@ export function addStartTimes(cluster: LiveCluster): void {
         .find(({ type, status }) => type === name && status === "True");
       return Date.parse(textOf(met?.lastTransitionTime)) / 1000;
     };
-    // After a restart, the Ready condition no longer dates the first start. The end of the init containers is
-    // then used as a lower bound.
+    // After a container restart, the Ready condition no longer shows when the pod first became ready. The
+    // time at which the init containers finished is then used as a lower bound.
     const observedStart = (hasRestarted ? ["Initialized"] : ["Ready", "Initialized"])
       .map((condition) => metAt(condition) - metAt("PodScheduled"))
       .find((seconds) => seconds <= START_TIME_MAX);

@@ -15,12 +15,12 @@ import { assumeApiStartsUp } from "./answering-api.ts";
 import { assumeStackedEtcd } from "./external-etcd.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
-/** The names of etcd's static pod with kubeadm, RKE2 and OpenShift, and with kOps. */
+/** Matches the name of etcd's static pod in kubeadm, RKE2, OpenShift and kOps clusters. */
 const ETCD = /^etcd(-member|-manager-main)?$/;
 /** Matches the control plane programs without which no pod can be evicted or replaced. */
 const VITAL = /^(openshift-)?kube-(apiserver|controller-manager|scheduler|vip)$/;
 
-/** The static pods of one name, by their nodes. */
+/** The static pods of one program, such as etcd, keyed by node name. */
 type StaticPods = ReadonlyMap<string | undefined, PodManifest>;
 
 export function addStaticPods(cluster: LiveCluster): void {
@@ -111,7 +111,10 @@ function isDown({ draft, nodes }: LiveCluster, node: KubernetesNode): boolean {
   return draft.hosts[nodes.get(node) as number].broken !== undefined;
 }
 
-/** Returns the node that is, or runs in, a member of a quorum. */
+/**
+ * Returns the Kubernetes node for a quorum member, which is either the node's host or the VM that the node
+ * runs in.
+ */
 function nodeOf({ draft, nodes }: LiveCluster, { kind, index }: Part): KubernetesNode | undefined {
   const isMember = ([{ name }, host]: [KubernetesNode, number]): boolean =>
     kind === "host"

@@ -28,8 +28,8 @@ import { exact, type FamilyValue, type MetricCatalog, type MetricFamily } from "
 export interface AssumptionEstimates {
   readonly share: Interval;
   /**
-   * The unavailability, with bounds that combine the errors of the assumed values, the site factors and the
-   * sampling error.
+   * The unavailability, with bounds that combine sampling error, the independent errors of the assumed
+   * values, and site factors (errors shared by all assumed rates or all assumed times at a site).
    */
   readonly range: Interval;
   /** The unavailability, with bounds that cover only the independent errors of the assumed values. */
@@ -39,9 +39,15 @@ export interface AssumptionEstimates {
    * comes first.
    */
   readonly shares: readonly FamilyValue[];
-  /** The unavailability at the ends of each value's range, in the order of `shares`. */
+  /**
+   * For each assumed value, the unavailability at the low and high ends of that value's plausible range, in
+   * the order of `shares`.
+   */
   readonly swings: readonly FamilyValue[];
-  /** Returns the share of plausible sites whose unavailability is at most `limit`. */
+  /**
+   * Returns the share of sites like the modeled one whose unavailability is at most `limit`. Each site is a
+   * random draw of the errors in the assumed values.
+   */
   readonly sitesWithin: (limit: number) => number;
   /**
    * Returns the factor by which the assumed failure rates must be multiplied for the unavailability to equal
@@ -56,7 +62,10 @@ export interface AssumptionSource {
 
 const BY_CAUSES = "downtime by cut set and recovery phase";
 
-/** Estimates the effects of assumed values on a service. Returns undefined if it had no such downtime. */
+/**
+ * Estimates how the assumed values affect a service's unavailability. Returns undefined if none of its
+ * downtime depends on them.
+ */
 export function estimateAssumptions(
   { assumed }: { readonly replications: number; readonly assumed?: AssumedDowntime },
   service: number,

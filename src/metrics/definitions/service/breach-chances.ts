@@ -26,7 +26,7 @@ import type { IntervalOptions } from "../estimators.ts";
 import { lastingMargins, widenedByMargins } from "./lasting-margins.ts";
 import { markedAsUnforced, unforcedIfPoolingUnsafe, widenedToCoverUnforced } from "./pooling.ts";
 
-/** The distance from 0 or 1 below which a share is a rounding error. */
+/** A share within this distance of 0 or 1 differs from it only by rounding error. */
 const ROUNDING = 1e-12;
 
 /** Returns the downtime that `slo` allows per window, or per year if it has no window, in seconds. */
@@ -105,9 +105,9 @@ export function breachChances(
 }
 
 /**
- * Widens the interval of a breach probability. Synthesized histories ignore that an episode prevents the next
- * one from starting, which is the case for the share `blocked` of the time. That changes the odds of a breach
- * by up to about twice this share.
+ * Widens the interval of a breach probability to allow for an approximation: synthesized histories let
+ * episodes overlap. In fact, an ongoing episode keeps the next from starting for the share `blocked` of the
+ * time. The odds of a breach can be off by a factor of up to about 1 + 2 * `blocked`.
  */
 function withBlockingMargin(chance: Interval, blocked: number): Interval {
   if (blocked === 0) return chance;

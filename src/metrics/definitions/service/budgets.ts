@@ -71,7 +71,10 @@ function perSlo({ budgetEstimates }: ServiceSource, field: Exclude<keyof BudgetE
   return [...budgetEstimates].flatMap(([of, { [field]: value }]) => (value ? [{ of, value }] : []));
 }
 
-/** Collects the estimates for the SLO with the text `words` from the values of the metrics. */
+/**
+ * Extracts one SLO's estimates from `each`, which holds the error-budget metrics of all the service's SLOs.
+ * `words` is the text that identifies the SLO.
+ */
 export function budgetEstimatesIn(
   each: Readonly<Record<keyof typeof ERROR_BUDGET_METRICS, readonly FamilyValue[]>>,
   words: string,
@@ -90,8 +93,9 @@ export function budgetEstimatesIn(
 }
 
 /**
- * Estimates each SLO of a service that has a window, an exclusion or hours, keyed by its text.
- * `unavailability` is the service's total. The shares by cause need `causes`, the names of the root causes.
+ * Returns the estimates for each SLO that has a window, excludes maintenance or applies only in certain
+ * hours, keyed by the SLO's text. `unavailability` is the service's total. The shares by cause need `causes`,
+ * the names of the root causes.
  */
 export function estimateBudgets(
   accumulator: ServiceAccumulator,
@@ -124,8 +128,8 @@ export function estimateBudgets(
 }
 
 /**
- * Estimates the share of an SLO's hours in which counted downtime occurs. Its upper bound is capped by that
- * of the service's total downtime.
+ * Estimates the share of an SLO's hours in which counted downtime occurs. The upper bound is capped so that
+ * it implies no more downtime than the upper bound of the total `unavailability`.
  */
 function meanShare(
   accumulator: ServiceAccumulator,
@@ -154,7 +158,10 @@ function atMost(share: Interval, bound: number): Interval {
   return { ...share, upper: Math.max(share.estimate, Math.min(share.upper, bound)) };
 }
 
-/** Returns, for each replication, the share of the worst window's hours with counted downtime. */
+/**
+ * Returns, for each replication, the counted downtime in its worst window, as a share of the SLO's hours in a
+ * window. Only outages on the nominal path count.
+ */
 export function worstWindowShares(
   { outages, observed }: ServiceAccumulator,
   { slo }: CountedDowntime,
@@ -175,7 +182,7 @@ function usedByCause(
       ? `${DURING_PLANNED_WORK} ${cause}`
       : cause;
   // Scheduled work causes the same downtime in every replication, so it has no variance from which to build
-  // an interval. It uses the margin of the total instead.
+  // an interval. Cap its upper bound at its value plus the upper margin of error of `total`.
   const boundOf = (values: Float64Array): number =>
     values.every((value) => value === values[0]) ? values[0] + total.upper - total.estimate : total.upper;
   return byCause

@@ -154,7 +154,10 @@ function meansBy(category: LossCategory, source: ServiceSource): FamilyValue[] {
   }));
 }
 
-/** Returns the totals per replication of each kind of recovery or each cause, the most frequent first. */
+/**
+ * Returns the number of losses and the seconds lost in each replication, for each kind of recovery or each
+ * cause, as `category` selects. The most frequent comes first.
+ */
 function categoriesOf(
   category: LossCategory,
   { accumulator: { losses, replications }, causes }: ServiceSource,

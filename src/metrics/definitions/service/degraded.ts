@@ -24,9 +24,9 @@ export const DEGRADED = {
 } satisfies ServiceMetrics;
 
 /**
- * Returns the assumed duration of an overload that no replication showed, as a share of a replication of
- * `observed` seconds. It is 1 %, which corresponds to a repair of 3.7 days in a year, but at least one hourly
- * step of demand.
+ * Returns the assumed duration of an overload that no replication showed, as a share of the `observed`
+ * seconds. The share is 1 % (a repair of 3.7 days in a year), but covers at least one hour, because demand
+ * changes in hourly steps.
  */
 export function unseenOverloadShare(observed: number): number {
   return Math.min(1, Math.max(0.01, HOUR / observed));

@@ -67,7 +67,9 @@ export function exceedancePseudoValues(
   });
 }
 
-/** Estimates the chance of an exceedance in a year, or in a replication of a script. */
+/**
+ * Estimates the probability of at least one exceedance per year, or per replication for a scripted scenario.
+ */
 export function exceedanceChance(exceedances: Exceedances, options: IntervalOptions): Interval {
   const values = exceedancePseudoValues(exceedances, options.uncertainty);
   const chance = options.uncertainty.mean(pooledChance(exceedances, values, options.confidence), values, 1);
@@ -75,7 +77,10 @@ export function exceedanceChance(exceedances: Exceedances, options: IntervalOpti
   return withUnseenBound(chance, unseenChance(exceedances, values.length, options.confidence));
 }
 
-/** Raises the upper bound of an estimate from few events to `unseen`, the bound for no event at all. */
+/**
+ * Raises the upper bound of `value`, an estimate from few events, to at least `unseen`, the upper bound that
+ * would apply if no event had been observed.
+ */
 export function withUnseenBound(value: Interval, unseen: number): Interval {
   if (value.upper >= unseen) return value;
   return withIntervalQualifier(

@@ -31,8 +31,8 @@ export const SERVICE_METRICS = {
 };
 
 /**
- * The service metrics that report several values. Each has one value per SLO, uncertain parameter or kind of
- * loss.
+ * The service metrics that report several values. Each has one value per SLO, uncertain parameter, assumed
+ * value or kind of loss.
  */
 export const SERVICE_FAMILIES = {
   ...BY_OBJECTIVE,

@@ -1,4 +1,7 @@
-/** Widens the intervals of a service that has too few replications to sample its lasting effects. */
+/**
+ * Widens a service's intervals if the run has too few replications to sample its lasting effects: the harm
+ * that rare failures do after their importance-sampling branches have ended.
+ */
 
 import { type LastingEffect, replicationsToSample } from "../../../engine/rare-events/lasting-effects.ts";
 import { NEGLIGIBLE_EFFECT } from "../../../engine/rare-events/tuning.ts";
@@ -19,10 +22,16 @@ export const NO_MARGINS: LastingMargins = { below: 0, above: 0 };
 
 type TimeMeasure = Exclude<LastingEffect["measure"], "overlaps">;
 
-/** A share of time, the outages per second, or the chance that a window or a year has too much downtime. */
+/**
+ * The quantity whose interval is widened: the share of time down or degraded, the outages per second, or the
+ * probability that a window or year exceeds its error budget ("breaches").
+ */
 export type WidenedQuantity = TimeMeasure | "outages" | "breaches";
 
-/** Returns the lasting effects that matter to a service, and that its replications may have missed. */
+/**
+ * Returns the lasting effects on a service that are not negligible, but are too rare for this number of
+ * replications to sample reliably.
+ */
 export function undersampledEffects(accumulator: ServiceAccumulator): LastingEffect[] {
   const { lastingEffects, replications, observed } = accumulator;
   const meanOf = (measure: TimeMeasure): number =>

@@ -19,15 +19,15 @@ import type { IntervalOptions } from "../estimators.ts";
 import { exceedanceChance } from "./exceedance-chance.ts";
 
 /**
- * Pooling is unsafe if regular causes, which are those with wear-out or a calendar, account for more than the
- * share `all` of the downtime, and their outages in branches for more than the share `forced`.
+ * Pooling is unsafe if regular causes (those that wear out or follow a schedule) account for more than the
+ * share `all` of the downtime, and their outages in branches alone account for more than the share `forced`.
  */
 const REGULAR_SHARE_MAX = { all: 0.2, forced: 0.01 };
 
 /**
- * Pooling is also unsafe if the variance between replications is more than `sampling` times the sampling
- * variance of their branches, and the excess is more than the share `ofYears` of the variance of a Poisson
- * year.
+ * Pooling is also unsafe if replications vary too much: their variance is more than `sampling` times the
+ * sampling variance of their branches, and the excess is more than `ofYears` times the variance of yearly
+ * downtime under a Poisson process.
  */
 const DISPERSION_MAX = { sampling: 2, ofYears: 0.1 };
 
@@ -54,7 +54,8 @@ export function unforcedIfPoolingUnsafe(
   const { hasBranches, knowsUnforced, replications, capped, limits } = accumulator;
   if (!hasBranches || !knowsUnforced) return undefined;
   if (known.get(accumulator)?.replications !== replications) {
-    // Capping the outages keeps a few long ones from hiding the frequent ones, which shape most years.
+    // Cap the outage durations, so that a few long outages do not hide the frequent ones that determine the
+    // downtime of most years.
     const caps = [...limits, YEAR * momentsOf(accumulator.downtimeShares.values()).mean];
     const isUnsafe =
       capped.some(
@@ -72,9 +73,10 @@ export function unforcedIfPoolingUnsafe(
 }
 
 /**
- * Estimates the breaches per year that pooling adds or misses by miscounting pairs of outages. With r outages
- * a year, it adds r^2 / 2 pairs for a regular cause, and misses half the variance of r between replications.
- * Two outages breach if each takes half the budget, so r is taken as twice the capped downtime per budget.
+ * Estimates the error in breaches per year that arises because pooling miscounts pairs of outages. With r
+ * outages a year, pooling adds r^2 / 2 pairs for a regular cause, and misses a number of pairs equal to half
+ * the variance of r between replications. A pair breaches the SLO if each outage uses half the budget, so r
+ * is taken as 2 * capped downtime / `budget`.
  */
 function pairError(
   accumulator: ServiceAccumulator,
@@ -158,8 +160,8 @@ export function isFromUnforcedYears(figure: Interval | undefined): boolean {
 }
 
 /**
- * Returns the exceedances that `pick` selects from the unforced years if the pooled exceedances are
- * unreliable, and otherwise undefined.
+ * Returns the exceedances of the unforced years if the pooled exceedances are unreliable, and otherwise
+ * undefined. `pick` selects which exceedances to read from an accumulator.
  */
 export function unpooledExceedances(
   accumulator: ServiceAccumulator,

@@ -28,9 +28,9 @@ function perSlo(source: ServiceSource, figure: "sitesWithin" | "rateFactorAt"): 
   return slosOf(source).flatMap(({ words, measure, limit, budget }) => {
     if (measure !== "downtime" || assumptions === undefined) return [];
     const counted = 1 - (budgetEstimates.get(words)?.availability?.estimate ?? 1 - total);
-    // Converts the SLO's limit into a limit on total unavailability. Excluded maintenance does not depend on
-    // assumed values, so it is added. An SLO with hours counts a share of every cause, so its limit is
-    // scaled.
+    // Convert the SLO's limit into a limit on total unavailability. Excluded maintenance does not depend on
+    // assumed values, so its downtime is added to the limit. An SLO that applies only in certain hours counts
+    // a share of every cause, so its limit is scaled instead.
     const allowed = budget?.hours === undefined ? total + limit - counted : (total * limit) / counted;
     const value = assumptions[figure](allowed);
     return value === undefined

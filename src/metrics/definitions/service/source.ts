@@ -41,7 +41,10 @@ export interface ServiceSource extends ServiceObjectives, IntervalOptions {
   readonly byInfrastructure?: Interval;
   /** The effects of assumed failure rates and repair times. Present only if some downtime depends on them. */
   readonly assumptions?: AssumptionEstimates;
-  /** The estimates for each SLO with a window, an exclusion or hours, keyed by the text of the SLO. */
+  /**
+   * The estimates for each SLO that has a window, excludes maintenance or applies only in certain hours,
+   * keyed by the text of the SLO.
+   */
   readonly budgetEstimates: ReadonlyMap<string, BudgetEstimates>;
   /** The names of the root causes. A sweep does not provide them. */
   readonly causes?: readonly string[];

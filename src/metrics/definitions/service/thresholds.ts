@@ -89,7 +89,10 @@ export const BY_OBJECTIVE = {
   },
 } satisfies ServiceFamilies;
 
-/** Lists all SLOs of a service: the long-run one, budgets, yearly ones, `degraded`, and RTOs and RPOs. */
+/**
+ * Lists a service's SLOs in this order: long-run availability, SLOs with their own error budget, yearly SLOs,
+ * the limit on degraded time, and RTOs and RPOs.
+ */
 export function slosOf(service: ServiceObjectives): Slo[] {
   const { budgets = [], yearly = [], degraded, recovery = [] } = service;
   const availability = ownLongRunObjective(service);
@@ -126,7 +129,10 @@ function budgetSlo(budget: BudgetObjective): Slo {
   };
 }
 
-/** Returns all SLOs of a service with their verdicts. `each` holds the values of its metrics per SLO. */
+/**
+ * Returns all SLOs of a service with their verdicts. `each` holds the estimates of the metrics that have one
+ * value per SLO.
+ */
 export function slosWithVerdicts(
   service: ServiceObjectives,
   availability: Interval,

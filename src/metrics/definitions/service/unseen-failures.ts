@@ -11,14 +11,19 @@ import { grouped } from "../../../text/format/grouped.ts";
 import { YEAR } from "../../../text/units.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 
-/** The outages of one service from one root cause that the prescan found, but the run did not. */
+/**
+ * A root cause whose outages of one service appeared in the prescan (a search that forces each class of
+ * failure), but not in the run.
+ */
 export interface UnseenFailure {
   readonly cause: number;
-  /** Whether the run has seen much shorter outages from this cause, such as elections. */
+  /**
+   * True if the run did have outages from this cause, but only much shorter ones, such as leader elections.
+   */
   readonly hasShorterOutages: boolean;
   /** The expected number of such outages per replication. */
   readonly outages: number;
-  /** An upper bound on the share of time that they keep the service down. */
+  /** An upper bound on the share of time for which these outages keep the service down. */
   readonly share: number;
 }
 
@@ -28,8 +33,7 @@ export interface UnseenFailure {
  */
 const LENGTH_RATIO = 2;
 /**
- * By the rule of three, if a run had no outage of some kind, the expected number of them in the run is at
- * most this.
+ * The largest plausible expected number of outages of a kind that a run never observed (the rule of three).
  */
 const UNSEEN_OUTAGES_MAX = 3;
 /**

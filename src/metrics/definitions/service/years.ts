@@ -61,8 +61,8 @@ export const OBJECTIVE_TOLERANCE = 1e-12;
 
 /**
  * Estimates the share of years that reach `availability` and have no outage longer than `longest` seconds.
- * `isJudged` means that an SLO verdict depends on the share, in which case the unforced years are used if
- * synthesized years are unreliable.
+ * Set `isJudged` if an SLO verdict depends on the result. The estimate then uses only the years of the
+ * nominal paths if the years synthesized from forced failures are unreliable.
  */
 export function compliantYearShare(
   { accumulator, years: all }: Pick<ServiceSource, "accumulator" | "years">,

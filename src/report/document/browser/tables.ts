@@ -1,6 +1,6 @@
 /** A script that runs in the HTML report and adds controls for sorting and filtering its long tables. */
 
-/** A table row, followed by the continuation rows that have no heading. */
+/** A table row with a heading cell, and the continuation rows without one that follow it. */
 type Entry = readonly HTMLTableRowElement[];
 
 /** The entries below one group heading, in their original order. */

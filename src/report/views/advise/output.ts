@@ -24,9 +24,9 @@ import { adviceTitle, fewerHostsSentence, intervalNote, overview, sloLines } fro
 import { briefUnreplicated, unreplicatedSection } from "./unreplicated.ts";
 
 /**
- * The limits that keep the advice on one screen. `settings` is the most plan steps for which platform
- * settings are shown. The other fields limit the listed alternatives, ineffective catalog entries and changes
- * that stop planned work.
+ * The limits that keep the advice on one screen. Platform settings are shown only if the plan has at most
+ * `settings` steps. The other fields limit how many alternatives, ineffective catalog entries and changes
+ * that stop planned work are listed.
  */
 const SHOWN = { settings: 2, alternatives: 3, entries: 8, stopping: 2 };
 
@@ -68,7 +68,7 @@ export function adviceOutput(
     };
   }
   const hasCommands = describedChanges(advice).length > 0;
-  // A long plan leaves no room on the screen for the changes outside it.
+  // A long plan leaves no room on the screen for alternatives or for the full section on remaining risks.
   const isLong = advice.plan.length > SHOWN.settings;
   const closing = text(
     importGapsLine(advice.diagnostics, "--full", advice.services),

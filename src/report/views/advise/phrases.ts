@@ -19,8 +19,8 @@ export function formatAmount({ estimate, lower, upper }: AdvisedAmount, scale: S
 }
 
 /**
- * Formats a total downtime per year. A downtime below the display floor is shown as a bound, and any other as
- * the text `exact`.
+ * Formats a total downtime per year. Returns the text `exact`, or a bound such as `< 1 s` if the downtime is
+ * below `DOWNTIME_FLOOR`.
  */
 export function downtimeText(amount: AdvisedAmount, exact = amountText(amount)): string {
   return flooredText(amount.estimate, exact);
@@ -88,8 +88,8 @@ export function dataLossSentence({ data_loss_saving_s_per_year: data }: AdvisedS
 }
 
 /**
- * Returns a sentence on the hazard that a change makes worse, and on how often it must occur to cancel the
- * saving.
+ * Returns a sentence on a hazard: an event whose impact the change may worsen. The sentence says how often
+ * that event would have to occur to cancel the saving.
  */
 export function hazardSentence({ hazard }: AdvisedChange): string | undefined {
   if (hazard === null) return undefined;

@@ -70,7 +70,7 @@ function noPlanSentence({ alternatives, rejected }: Advice): string {
     : "No change is recommended: none is shown to save enough for its effort.";
 }
 
-/** The most SLOs that get a line of their own. */
+/** The maximum number of SLOs that the overview lists on separate lines. */
 const OBJECTIVES_MAX = 3;
 
 function objectiveLines({ objectives }: Advice): Line[] {

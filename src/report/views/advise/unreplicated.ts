@@ -63,7 +63,7 @@ export function briefUnreplicated({ unreplicated = [] }: Advice): string | undef
 
 /**
  * Returns whether a workload should be reported as needing replication. A data store counts even if no
- * service is known to need it, because an export may not reveal the call.
+ * service is known to need it, because an inventory export may not show which services call it.
  */
 function needsReplication({ redundant, reason, affects }: UnreplicatedWorkload): boolean {
   return (

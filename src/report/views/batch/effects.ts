@@ -29,7 +29,10 @@ function rankings(grid: GridEffects, runs: readonly Result[]): Ranking[] {
   return grid.services.flatMap((service) => rankingOf(dataOf(grid, runs), service) ?? []);
 }
 
-/** Names the parameter with the largest effect on the first service, or says why that is unknown. */
+/**
+ * Returns a sentence that names the parameter with the largest effect on the first service, or a warning that
+ * more replications are needed to tell.
+ */
 export function largestEffectBlock(grid: GridEffects | undefined, runs: readonly Result[]): Blocks {
   if (grid === undefined) return undefined;
   const [first] = rankings(grid, runs);

@@ -71,9 +71,9 @@ export function batchDocument(
 }
 
 /**
- * Charts the downtime of each service in each scenario, highest first. Services that several scenarios share
- * get their own headings, in descending order of the share of error budget used, and all other services come
- * last. Runs with scripted faults have no rates, and are left out.
+ * Charts the downtime of each service in each scenario, highest first. A service that appears in several
+ * scenarios gets its own heading, and the headings are sorted by the share of error budget used, largest
+ * first. All other services come last. Runs with scripted faults are left out, because they have no rates.
  */
 function downtimeFigure(rows: readonly BatchRow[]): Figure | false {
   const downtimeOf = ({ service }: BatchRow): number => service.metrics.downtime_per_year.estimate;

@@ -111,7 +111,7 @@ export function unfinishedLine(runs: readonly Result[], notRun: readonly string[
 }
 
 interface BatchSummaryOptions {
-  /** The limit on rows, as `batchRows` applies it. */
+  /** The approximate row limit, which is passed to `batchRows`. */
   readonly rows: number;
   /** Tells the reader where to find services left out of the table. */
   readonly elsewhere: string;
@@ -203,8 +203,8 @@ function batchDegradedCell({ result, service }: BatchRow): Cell | undefined {
 }
 
 /**
- * Returns a table of the SLOs that have an error budget of their own. Runs with scripted faults are left out,
- * because they have no rates.
+ * Returns a table of the error budgets of SLOs that have a window, exclude maintenance or apply only in
+ * certain hours. Runs with scripted faults are left out, because they have no rates.
  */
 function budgetsTable(rows: readonly BatchRow[]): TableBlock | undefined {
   const budgets = rows

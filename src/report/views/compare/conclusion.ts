@@ -128,7 +128,7 @@ function neverDownRanking({ variants, first }: VariantPairs): VariantRanking {
   return { kind: "none", sentences: [sentence] };
 }
 
-/** Returns the name of the metric in `difference`, which is a time per year. */
+/** Returns the display name of a difference's metric, such as "downtime per year". */
 function measureOf({ metric }: Difference): string {
   if (metric === "data_lost_per_year") return "data lost per year";
   if (metric === "degraded_per_year") return "degraded time per year";

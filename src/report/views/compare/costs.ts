@@ -120,9 +120,9 @@ function lossText(differences: readonly Difference[], variant: string, other: st
 }
 
 /**
- * Returns text that gives the break-even price (`avoided`, the downtime cost saved) and says whether spending
- * `extra` pays off. `chance` is the probability that it does, or NaN if no parameter is uncertain. If
- * `isPartial`, the variants also differ in degraded time or data loss, so the verdict is limited to downtime.
+ * Returns text that says whether spending `extra` pays off. `avoided` is the downtime cost saved, which is
+ * the break-even price. `chance` is the probability of paying off, or NaN if no parameter is uncertain.
+ * `isPartial` limits the verdict to downtime, because the variants also differ in degraded time or data loss.
  */
 function breakEvenPrice(
   extra: number,

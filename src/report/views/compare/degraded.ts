@@ -36,13 +36,16 @@ const MENTIONED_MIN = 60;
 
 export interface DegradedExcess {
   readonly service: string;
-  /** The additional degraded time, in seconds per year unless it was rescaled. */
+  /**
+   * The additional degraded time, in seconds per `period` of `servicesDegradedLonger`, which is a year by
+   * default.
+   */
   readonly excess: Estimate;
 }
 
 /**
- * Returns the services that are degraded longer in `variant` than in `other`, largest difference first.
- * `period` is the time to which the difference refers, in seconds.
+ * Returns the services that are degraded longer in `variant` than in `other`, largest difference first. Each
+ * difference is scaled from a year to `period` seconds.
  */
 export function servicesDegradedLonger(
   differences: readonly Difference[],

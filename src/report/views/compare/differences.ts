@@ -35,9 +35,9 @@ import { type ComparedRuns, differencesInMetric, leadingMetric } from "./variant
 const CHART_VERDICTS = { better: "good", worse: "bad", undecided: "undecided", alike: undefined } as const;
 
 /**
- * Charts each variant's change in downtime from the baseline. The chart shows the leading metric of the first
- * of `services`, which is total or infrastructure downtime, and omits services that have a different leading
- * metric.
+ * Charts each variant's change in downtime from the baseline. The chart uses either total or infrastructure
+ * downtime, whichever `leadingMetric` chooses for the first of `services`. It omits services for which
+ * `leadingMetric` chooses differently.
  */
 export function differencesFigure(
   differences: readonly Difference[],

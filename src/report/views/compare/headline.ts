@@ -40,8 +40,8 @@ export function headline(compared: ComparedRuns): string {
 }
 
 /**
- * Returns the conclusions that decide the headline: those on services with an SLO or, if there are none,
- * those on all services except the platform's management planes.
+ * Returns the conclusions on which the headline is based. It prefers services with an SLO, then services
+ * other than management planes, and falls back to all services.
  */
 function deciding({ runs }: ComparedRuns, all: readonly Conclusion[]): readonly Conclusion[] {
   const withSlo = new Set(

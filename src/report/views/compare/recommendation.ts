@@ -1,6 +1,6 @@
 /**
- * Recommends a rebalancing setting: the one with the fewest migrations among those that serve the workload
- * about as well as the best.
+ * Recommends a rebalancing setting. Among the settings that serve the workload about as well as the best one,
+ * it picks the setting with the fewest migrations.
  */
 import { ALL_SERVICES } from "../../../analysis/compare/comparison.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
@@ -15,13 +15,16 @@ export interface RebalancingRecommendation {
    * `variant`.
    */
   readonly adequate: readonly string[];
-  /** False if a setting with fewer migrations appears to be inadequate, but not yet significantly. */
+  /**
+   * False if more replications could change the recommendation, because a setting with fewer migrations looks
+   * inadequate but the difference is not yet significant.
+   */
   readonly is_settled: boolean;
 }
 
 /**
- * A difference in harm is immaterial up to this share of the worst variant's value. The `floor` and `ceiling`
- * of the measure limit the resulting tolerance.
+ * The tolerance for differences in harm between variants, as a share of the worst variant's harm. Each
+ * `HarmMeasure` limits the tolerance with its `floor` and `ceiling`.
  */
 const MATERIAL_SHARE = 0.05;
 /** The floor and ceiling of the tolerance for downtime plus degraded time, in seconds per year. */
@@ -29,7 +32,10 @@ const TIME_LIMITS = { floor: 60, ceiling: 3600 };
 /** The floor and ceiling of the tolerance for the unmet share of CPU demand. */
 const UNMET_LIMITS = { floor: 1e-5, ceiling: 1e-4 };
 
-/** A measure of harm to the workload, by which settings are ruled out. */
+/**
+ * A measure of harm to the workload, such as downtime. A rebalancing setting is ruled out if it does
+ * materially and significantly more harm than the best setting.
+ */
 interface HarmMeasure {
   readonly of: (result: Result) => number;
   /** The minimum tolerance. A difference up to this value is always immaterial. */

@@ -65,8 +65,8 @@ function hasLossIn(runs: readonly Result[], name: string): boolean {
 }
 
 /**
- * Two chances of data loss count as similar if the whole confidence interval of their difference is within
- * this share of the variant's chance.
+ * A variant's chance of data loss counts as similar to the baseline's if the whole confidence interval of the
+ * difference is within this share of the variant's chance.
  */
 const SIMILAR_SHARE = 0.1;
 
@@ -104,8 +104,8 @@ export function recoverySlosIn(runs: readonly Result[], name: string): VariantSl
 }
 
 /**
- * Shows the verdict on each RTO and RPO in each variant, with the chance of a breach on which the verdict is
- * based.
+ * Builds a table of the verdict on each RTO and RPO in each variant. It also shows the chance of a breach,
+ * which determines the verdict.
  */
 export function recoverySloTable(
   { runs, differences }: ComparedRuns,

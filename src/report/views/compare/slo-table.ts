@@ -29,7 +29,10 @@ interface SloRow {
   readonly isCompared: boolean;
 }
 
-/** Returns a group of rows for each SLO of `service` that has a window, hours or an exclusion. */
+/**
+ * Returns a group of rows for each SLO of `service` that has a window, applies only in certain hours or
+ * excludes maintenance.
+ */
 export function sloGroups(runs: readonly Result[], service: string): RowGroup<SloRow>[] {
   const rows = runs.flatMap(({ run, services }) => {
     const { thresholds = [] } = services.find(({ name }) => name === service) ?? {};

@@ -68,7 +68,10 @@ export function comparisonSummary(compared: ComparedRuns, options: SummaryOption
   ];
 }
 
-/** Says whether the significant differences and the verdicts hold across the plausible range. */
+/**
+ * Says whether the ranking of the variants and their SLO verdicts hold across the plausible range of the
+ * assumed values.
+ */
 function assumptionsLine(
   { differences }: ComparedRuns,
   names: readonly string[],
@@ -94,8 +97,8 @@ function assumptionsLine(
 }
 
 /**
- * Returns a sentence for each missed SLO that limits a share of years or degraded time, because no table
- * shows those targets.
+ * Returns a sentence for each missed SLO whose target no table shows: an SLO on the share of compliant years,
+ * or on degraded time.
  */
 function missedSloLines(runs: readonly Result[], names: readonly string[]): Line[] {
   return runs.flatMap(({ run, services }) => {

@@ -79,7 +79,10 @@ export function servicesSection({ services, sets, run }: Result, prefix = ""): S
   );
 }
 
-/** Returns a row for each SLO whose estimate is not one of the service's other metrics. */
+/**
+ * Returns a row with the estimate behind each SLO verdict. Plain availability SLOs are skipped, because the
+ * service's metrics already include availability.
+ */
 function sloRows({ thresholds }: ServiceResult): LabeledCell[] {
   return thresholds.flatMap(({ measure, budget, words, reached, verdict, recovery }) => {
     if (reached === undefined || (measure === "downtime" && budget === undefined)) return [];

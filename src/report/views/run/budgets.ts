@@ -28,7 +28,10 @@ export interface BudgetRow {
 /** The most root causes per SLO on the first screen. The others are listed by `--full`. */
 const CAUSES_ON_SCREEN = 3;
 
-/** Returns a row for each SLO of `services` that has an error budget of its own. */
+/**
+ * Returns a row for each SLO of `services` that has a window, excludes maintenance or applies only in certain
+ * hours.
+ */
 export function budgetRows(services: readonly ServiceEstimates[]): BudgetRow[] {
   return services.flatMap(({ name, thresholds }) =>
     thresholds.flatMap((threshold) => (threshold.estimates ? [{ label: name, threshold }] : [])),

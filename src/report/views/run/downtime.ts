@@ -23,7 +23,10 @@ import { leadingServices, withConfidenceLevel } from "../services.ts";
 import { MINOR_SHARE, withMinorFolded } from "./minor-causes.ts";
 import { rootCausesTable } from "./root-causes.ts";
 
-/** The most services and bars per service in the chart, and the smallest share that gets a bar. */
+/**
+ * The limits of the chart: the maximum number of services, the maximum number of bars per service, and the
+ * smallest share of downtime that gets a bar.
+ */
 const CHART = { services: 3, bars: 4, leastShare: MINOR_SHARE };
 const RISKS_IN_REPORT = 20;
 

@@ -28,15 +28,16 @@ import { assumedValueText } from "./assumed-value-text.ts";
 /** The smallest share of a service's downtime that is worth a mention. */
 const SHARE_MIN = 0.005;
 /**
- * The most additional services that the summary names because their plausible range also crosses their SLO.
+ * The summary describes one service whose SLO lies within its plausible range, and names at most this many
+ * others.
  */
 const NAMED_MAX = 2;
 
 /**
  * Returns the summary's paragraph on assumed values, or undefined if no downtime depends on them. It
- * describes the first service whose plausible range crosses its SLO, or else the first that depends on
- * assumed values. Unless `isFull` is set, a range counts as crossing only if `isSloCloseCall` holds for the
- * SLO.
+ * describes the first service whose SLO lies within its plausible range, or else the first service that
+ * depends on assumed values. Unless `isFull` is set, the SLO must also be a close call (see
+ * `isSloCloseCall`).
  */
 export function plausibleRangeLine(result: Result, isFull = false): Exclude<Line, string> | undefined {
   const services = dependentServices(result).filter(
@@ -81,9 +82,9 @@ export function marginsSection(runs: readonly Result[]): Section | undefined {
 }
 
 /**
- * Returns the formatted share of the error budget used if the run has exactly one SLO, which is a long-run
- * SLO that is met but is crossed by the plausible range. `plausibleRangeLine` then states that share instead
- * of the sentence on the verdict.
+ * Formats the share of the error budget used if the run's only SLO is a long-run SLO that is met but is a
+ * close call (see `isSloCloseCall`). Otherwise returns undefined. `plausibleRangeLine` states this share in
+ * place of the verdict sentence.
  */
 export function soleSloBudgetUsedText(result: Result): string | undefined {
   const [service, ...others] = result.services.filter(({ thresholds }) => thresholds.length > 0);
@@ -165,8 +166,9 @@ function dependentServices(result: Result): ServiceResult[] {
 
 /**
  * Returns the share of a service's downtime that depends on assumed values, and the plausible range in
- * seconds per year. If the crossed SLO, or else the first downtime SLO, excludes planned maintenance, both
- * figures exclude it too and `isUnplanned` is true.
+ * seconds per year. The relevant SLO is the one within that range, or else the first downtime SLO. If it
+ * excludes planned maintenance and applies at all hours, both figures exclude maintenance too and
+ * `isUnplanned` is true.
  */
 function countedRangeOf(service: ServiceResult): {
   share: Interval;

@@ -192,8 +192,8 @@ const DISTRIBUTIONS = {
 } as const;
 
 /**
- * Draws the distributions of recovery time and data loss. A chart marks the RTO or RPO if its services have
- * only one distinct limit.
+ * Draws the distributions of recovery time and data loss. A chart marks the RTO or RPO only if all services
+ * that set one have the same limit.
  */
 export function recoveryFigures(id: string, services: readonly LabeledService[], subject = ""): Blocks {
   return (["rto", "rpo"] as const).map((kind): Figure | false => {

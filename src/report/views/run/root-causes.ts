@@ -13,7 +13,7 @@ import { YEAR } from "../../../text/units.ts";
 import { type Blocks, type Cell, numeric, quiet, table, withNote } from "../../document/document.ts";
 import { flooredTime, hasSloBelowDowntimeFloor } from "../floor.ts";
 
-/** What a root cause does to the service that its row describes. */
+/** A row of the table: the outages of one service that result from one root cause. */
 interface CauseRow {
   readonly risk: Risk;
   readonly service: ServiceResult;
@@ -31,9 +31,8 @@ const BRIEF_SHARE_MAX = 0.05;
 const BRIEF_NOTE = 'The time after "+" is in outages under 1 min, which the other columns omit.';
 
 /**
- * Lists at most `most` root causes of the `shown` services, by descending cost. Among equal costs, causes
- * that affect a service with an SLO come first, and causes that affect a management plane without an SLO come
- * last.
+ * Lists at most `most` root causes of the `shown` services, by descending cost. Ties are broken by the
+ * affected service (see `rankOf`), and then by descending downtime.
  */
 export function rootCausesTable(result: Result, shown: readonly ServiceResult[], most: number): Blocks {
   const all = causeRows(result, shown).sort(

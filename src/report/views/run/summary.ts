@@ -61,7 +61,7 @@ import { approximateYearsLine } from "./years.ts";
 export interface RunLimits {
   readonly services: number;
   readonly risks: number;
-  /** The most rows for SLOs that have their own error budget. */
+  /** The maximum number of rows in the table of error budgets. */
   readonly budgets: number;
   readonly outages: number;
 }
@@ -101,8 +101,8 @@ export function runSummary(
       approximateYearsLine(services),
     ),
     recoveryTable(result, services, isShort),
-    // The sentence about a single SLO already gives all its figures, so the one-screen summary omits the
-    // table.
+    // Show the error-budget table in the full report, or if there are several SLOs. For a single SLO, the
+    // verdict line already gives all figures.
     (budgets.length > 1 || limits.budgets === Infinity) &&
       budgetTable(budgets.slice(0, limits.budgets), result.run),
     limits.budgets === Infinity && budgetCausesTable(budgets, result.run),

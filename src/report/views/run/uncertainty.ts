@@ -34,7 +34,10 @@ export function measurementAdviceLines(
   return [...uncertainParameterLines(result, services), plausibleRangeLine(result, isFull)];
 }
 
-/** Says what the confidence intervals cover, unless `measurementAdviceLines` does. */
+/**
+ * Says what the confidence intervals cover. Returns undefined if no parameter is uncertain and
+ * `plausibleRangeLine` already says that they omit assumed values.
+ */
 export function intervalCoverageNote(result: Result, services: readonly ServiceResult[]): Line | undefined {
   const isRepeated = result.run.unknowns === undefined && plausibleRangeLine(result) !== undefined;
   return isRepeated ? undefined : intervalNote([result], services);

@@ -25,8 +25,8 @@ const OUTCOMES: Readonly<Record<NonNullable<TriedFailure["cause"]>, string>> = {
 };
 
 /**
- * Warns about each capacity check that today's estate fails even without a failure, which suggests that the
- * designs are too large.
+ * Warns about each capacity check that today's estate does not pass even with all hosts up, which suggests
+ * that the designs are too large.
  */
 export function currentEstateCheckWarnings({ today_fails: failed = [] }: Sizing): Blocks {
   return text(

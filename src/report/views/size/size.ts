@@ -89,9 +89,9 @@ export function sizingReport(sizing: Sizing): Document {
 }
 
 /**
- * Returns the headline, which names the best designs. Among the designs that meet the SLOs, or else those
- * that may meet them, it prefers the fewest failed failure tests, and then the lowest cost or, without
- * prices, the fewest hosts.
+ * Returns the headline, which names the best designs. The candidates are the designs that meet the SLOs or,
+ * if there are none, the designs that may meet them. They are ranked by the fewest failure tests not
+ * survived, then by cost or, without prices, by host count.
  */
 function conclusion({ designs }: Sizing): string {
   const isShown = designs.some(({ verdict }) => verdict === "met");

@@ -98,9 +98,10 @@ function withCapacity({ run }: SweepData): string {
 }
 
 /**
- * Returns the index of the service by which designs are ranked, which in a selection is the selection's first
- * service. Otherwise it prefers a service with an SLO, then one whose verdict differs between designs, is
- * missed or is undecided, and then the one that uses most of its error budget in any design.
+ * Returns the index of the service by which designs are ranked. A sweep with a selection uses the selection's
+ * first service. Other sweeps prefer, in this order, a service with an SLO, with verdicts that differ between
+ * designs, with a missed SLO, with an undecided SLO, and with the largest share of its error budget used in
+ * any design.
  */
 export function decidingServiceIndex({ designs, run }: SweepData): number {
   if (run.selection !== undefined) return Math.max(0, run.services.indexOf(run.selection.services[0]));
@@ -214,7 +215,9 @@ function zone({ indifference_s_per_year: zones }: StoredSelection): string {
   return `${[...new Set(texts)].join(" or ")} per year`;
 }
 
-/** Describes how close to the limit of an SLO a design must be for either verdict to count as correct. */
+/**
+ * Describes the margin around an SLO's limit within which the selection accepts either verdict as correct.
+ */
 function marginText({ designs }: SweepData, selection: StoredSelection): string {
   const slos = designs.flatMap(({ services }) => services.flatMap((service) => service.slos));
   return [
@@ -276,8 +279,8 @@ function cheapestOf(designs: readonly DesignResult[]): DesignResult[] {
 }
 
 /**
- * Returns the designs that tie for the lowest downtime. Sweeps from older releases store no ties, so their
- * designs tie if their confidence intervals overlap that of the best design.
+ * Returns the designs that tie for the lowest downtime. Sweeps from older releases store no ties. In those
+ * sweeps, a design ties if its confidence interval overlaps the best design's interval.
  */
 function lowestOf(data: SweepData): DesignResult[] {
   const service = decidingServiceIndex(data);

@@ -202,8 +202,8 @@ function designColumns(data: SweepData): ColumnOf<DesignResult>[] {
 }
 
 /**
- * Returns the column of replications per design. Without a selection, the column is empty, and therefore
- * dropped, if every design has the planned number.
+ * Returns the column of replications per design. If the sweep has no selection and every design ran the
+ * planned number, the column is left empty, so the table drops it.
  */
 function replicationsColumn({ designs, run }: SweepData): ColumnOf<DesignResult> {
   const isShown =
@@ -295,7 +295,10 @@ function sloText({ slos, target }: DesignService): string | undefined {
   return target === undefined ? undefined : formatExactPercent(target);
 }
 
-/** The SLO of a service, if all designs have the same one. */
+/**
+ * Returns the availability target of the service with index `service`, or undefined unless all designs have
+ * the same target.
+ */
 export function commonSlo(designs: readonly DesignResult[], service: number): number | undefined {
   const [first, ...others] = new Set(designs.map(({ services }) => services[service].target));
   return others.length === 0 ? first : undefined;

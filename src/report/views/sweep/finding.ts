@@ -108,7 +108,10 @@ function otherEffects(data: SweepData, service: number, effects: readonly MainEf
   ];
 }
 
-/** Returns the share of the variance of a grid that remains among designs that differ only in `parameter`. */
+/**
+ * Returns the total effect of `parameter` in a grid, including its interactions. This is the share of the
+ * downtime's variance that remains when all other parameters are held fixed.
+ */
 function totalShare({ designs }: SweepData, service: number, parameter: number): number {
   const squares = (some: readonly DesignResult[]): number => {
     const mean = meanDowntime(some, service).estimate;

@@ -26,8 +26,8 @@ const CAUSES_MAX = 3;
 const WARNINGS_ON_SCREEN = 3;
 
 /**
- * The codes of the warnings that make a comparison unfair, in addition to the urgent warnings that cast doubt
- * on any result.
+ * The codes of the warnings that make a comparison of designs unfair. `makesComparisonUnfair` also counts
+ * urgent warnings, which cast doubt on any result.
  */
 const UNFAIR: readonly WarningCode[] = ["sweep-interrupted", "sweep-omits-services", "unequal-capacity"];
 
@@ -145,9 +145,9 @@ export function sweepWarningLine(warning: Warning): Line {
 }
 
 /**
- * Returns the warning lines that fit one screen, starting with all that make the comparison unfair. A single
- * point of failure and an assumed recovery that affect only some designs take priority, because they explain
- * differences between the designs.
+ * Returns the warning lines that fit one screen, starting with all that make the comparison unfair. Warnings
+ * about a single point of failure or an assumed recovery take priority if they affect only some designs,
+ * because they explain differences between the designs.
  */
 export function firstWarningLines(data: SweepData, service: number): Line[] {
   const all = warningsOf(data);

@@ -73,8 +73,8 @@ export class AssumedSettings {
   }
 
   /**
-   * Converts a sum of durations into one competitor of a `Race`: its nonzero terms, longest first, each with
-   * its assumed setting and quantiles.
+   * Converts a sum of durations into one of the two rivals in `CompetingDurations`: a list of its nonzero
+   * terms, longest first, each with its assumed setting, mean and quantiles.
    */
   timesOf(...summands: readonly Summand[]): ScaledTime[] {
     return summands

@@ -117,7 +117,8 @@ class AssumptionCompiler {
       return process ? [{ ...this.#scalingsOf({ ...process, noticed, repair: rollback }, path), cause }] : [];
     });
     const causeOf = new Map<number, number>();
-    // The errors on all targets of a change can share one list of processes, which is read only once.
+    // A change's operator errors on different targets can share one list of processes. The map removes these
+    // duplicates, so that each list is read once.
     for (const [candidates, cause] of new Map(operatorErrors.map((error) => [error.processes, error.cause])))
       for (const process of candidates) causeOf.set(process, cause);
     const errors = [...causeOf].flatMap(([index, cause]) => {
@@ -143,8 +144,8 @@ class AssumptionCompiler {
       resetBy === "people"
         ? this.#responseIn(groups[instances[subject].group].cluster)
         : [meanOf(crews[crew]?.onCall ?? crews[crew]?.response)];
-    // Hardware gets no separate scaling for the operator's phase, because its wait for a responder is part of
-    // the repair phase.
+    // For hardware, the wait for a responder is part of the repair phase, so the repair scaling includes the
+    // response time.
     const isHardware = owner === "host" || owner === "domain";
     return {
       cause,
@@ -193,7 +194,10 @@ class AssumptionCompiler {
     };
   }
 
-  /** Returns the time until responders start a task in `cluster` that is not the restart of an instance. */
+  /**
+   * Returns the time until responders start a task in `cluster`, for any task other than restarting an
+   * instance.
+   */
   #taskResponseIn(cluster: number): Summand {
     const { name = "", assumedResponse = 0 } = this.#model.clusters[cluster] ?? {};
     const path = taskResponsePath(name);
@@ -201,8 +205,8 @@ class AssumptionCompiler {
   }
 
   /**
-   * Returns the cluster of `part` if it is a host or instance, and otherwise of the first host or instance
-   * that it depends on. Returns undefined for a domain.
+   * Returns the cluster of a host or instance. For a service or quorum, returns the cluster of the first host
+   * or instance that it depends on. Returns undefined for a domain.
    */
   #clusterOf({ kind, index }: Part): number | undefined {
     const { hosts, groups, instances } = this.#model;
@@ -242,7 +246,10 @@ class AssumptionCompiler {
     ];
   }
 
-  /** Weights the failure modes of a generator by their chance of occurring during a failure of `supply`. */
+  /**
+   * Returns the `Scaling` of a generator's failures, weighting each failure mode in `demands` by its chance
+   * of occurring while `supply` is down.
+   */
   #standbyScaling(demands: readonly CommonCause[], supply: FailureProcess): Scaling {
     const chances = demands.flatMap(({ processes, probability, spread }): Summand[] => {
       const path = this.#pathOf.get(this.#model.processes[processes[0]].name);
@@ -258,8 +265,8 @@ class AssumptionCompiler {
       const isCascade = spec.trigger
         ? !this.#model.changes.some(({ name }) => name === spec.trigger?.when.name)
         : spec.atStart && processes[members[0]].owner === "service";
-      // Failures of instances are left out, because their causal chain cannot be distinguished from that of
-      // an instance lost with its host.
+      // Failures of instances are left out, because in a causal chain they look the same as an instance that
+      // went down with its host.
       if (!isCascade || processes[members[0]].owner === "instance") return [];
       const failure = this.#scalingsOf(processes[members[0]], path);
       return members.map((member) => ({

@@ -11,7 +11,10 @@ import type { NameMatch, PartKind } from "../names.ts";
 const NODES = { kinds: ["host"], words: "node or node group" } as const;
 const PODS = { kinds: ["instance"], words: "workload or replica" } as const;
 
-/** For each action, what it applies to, and which other keys of a script entry it takes. */
+/**
+ * For each action, the kinds of component that it applies to, their description for error messages, and the
+ * other keys that its script entry may have.
+ */
 const ACTIONS = {
   cordon: { ...NODES, options: ["for"] },
   drain: { ...NODES, options: ["for"] },

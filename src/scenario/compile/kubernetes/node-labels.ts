@@ -13,7 +13,7 @@ export class Topologies {
   readonly all: Topology[] = [];
   readonly #compilation: Compilation;
   readonly #nodes: readonly number[];
-  /** For each label that the scenario sets, the value of each labeled node. */
+  /** Maps each node label that the scenario sets to its values, keyed by the node's host index. */
   readonly #labels = new Map<string, Map<number, string>>();
   readonly #endsByKey = new Map<string, readonly (string | number | undefined)[]>();
 
@@ -104,9 +104,9 @@ export class Topologies {
   }
 
   /**
-   * Returns the value of the topology `key` for each host that can supply it to a node: the node itself or,
-   * for a nested node without a value, the hosts that can run its VM. A host that has no value maps to
-   * undefined.
+   * Maps hosts to their values for the topology `key`, or to undefined if they have none. The hosts are the
+   * cluster's nodes, except that a nested node without a value is replaced by the hosts that can run its VM,
+   * unless `key` is a node label.
    */
   #sources(key: string): Map<number, string | number | undefined> {
     const valueAt = this.#valuesOf(key);

@@ -8,7 +8,10 @@ import type { Compilation } from "../compilation.ts";
 import { groupsOf } from "../groups.ts";
 import { reachableFrom } from "../reach.ts";
 
-/** Adds the needs of every workload. Call this after the services have been added. */
+/**
+ * Adds to each workload the dependencies that its pods need in order to start and to serve. Call this after
+ * the services have been added.
+ */
 export function addPodNeeds(compilation: Compilation): void {
   const { scenario } = compilation;
   const specs = Object.keys(scenario.clusters).flatMap((cluster) =>
@@ -61,8 +64,8 @@ function needsOf(compilation: Compilation, group: number, name: Name, isForNewPo
 }
 
 /**
- * Returns a dependency on each pod of the DaemonSet `name`. Reports an error unless it is another DaemonSet
- * of the same cluster and has a pod on every node on which `group` may run.
+ * Returns a dependency on each pod of the DaemonSet `name`. Reports an error unless `name` is another
+ * DaemonSet of the same cluster, with a pod on every node that the workload `group` may use.
  */
 function agentsOf(compilation: Compilation, group: number, name: Name): StartNeed[] {
   const { names, groups, instances, clusters, hosts, limits } = compilation;

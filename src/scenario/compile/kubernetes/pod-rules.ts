@@ -43,7 +43,10 @@ export class PodRuleCompiler {
     this.#zone = zone;
   }
 
-  /** Returns the rules that the workload `group` specifies itself. */
+  /**
+   * Returns the scheduling constraints and disruption budget that the workload `group` declares in its own
+   * `spec`.
+   */
   of(group: number, spec: WorkloadSpec): Pick<Workload, "constraints" | "budget"> {
     const { apart = [], preferApart = [], near = [] } = spec;
     const spreads = this.#spreadsOf(group, spec);
@@ -109,8 +112,8 @@ export class PodRuleCompiler {
         kind: "spread",
         ...this.#scopeOf(over, rule),
         isRequired: strict,
-        // A pod that does not match its own rule's selector does not increase the skew, so a strict rule
-        // allows one more.
+        // A pod that does not match its own rule's selector does not increase the skew, so a strict rule's
+        // `maxSkew` is raised by 1.
         maxSkew: strict && !isCounted ? skew + 1 : skew,
         honorsTaints: nodeTaintsPolicy === "Honor",
         ...(tainted && { tainted: new Set(tainted.flatMap((node) => this.#named(node, "host"))) }),

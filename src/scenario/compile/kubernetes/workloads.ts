@@ -112,8 +112,7 @@ function addNodeResources({ hosts, names }: Compilation, cluster: string, spec: 
 }
 
 /**
- * Returns a copy of `model` in which every workload that its own cluster's API depends on runs as static
- * pods.
+ * Returns a copy of `model` in which a workload runs as static pods if its own cluster's API depends on it.
  */
 export function withStaticPods(model: Model): Model {
   if (!model.groups.some(({ workload }) => workload !== undefined)) return model;

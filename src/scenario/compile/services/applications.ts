@@ -7,8 +7,9 @@ import { reachableFrom } from "../reach.ts";
 const ASSUMED_MAX = 100;
 
 /**
- * Returns `services` with assumed calls from each entry point to the services of its application that no
- * entry point already requires. `applications` holds each service's value of the key `application`.
+ * Returns `services` with assumed calls added. Each entry point calls the other services of its application,
+ * except those already required by some entry point. `applications` holds each service's value of the key
+ * `application`.
  */
 export function withAssumedCalls(
   services: readonly Service[],

@@ -27,7 +27,7 @@ export function callsOf(
   });
 }
 
-/** Returns whether a term consists only of services and requires all of them. */
+/** Returns whether a service's requirement (`Term`) lists only services and needs all of them to be up. */
 export function isAllOfServicesTerm({ need, parts }: Term): boolean {
   return need === parts.length && parts.every(({ kind }) => kind === "service");
 }

@@ -13,7 +13,7 @@ import { DAY, YEAR } from "../../../text/units.ts";
 import { hasOwnBudget, type ObjectiveSpec } from "../../schema/objectives.ts";
 import type { Compilation } from "../compilation.ts";
 
-/** Returns the SLOs of the scenario's service `service`, whose key `objective` has the items `specs`. */
+/** Compiles the SLOs of `service` from `specs`, the items under its scenario key `objective`. */
 export function compileObjectives(
   compilation: Compilation,
   service: string,

@@ -16,7 +16,7 @@ const MEMBERS_MAX = 100;
 /** The default backup settings for a service that specifies none. */
 const ASSUMED_BACKUP = new ConfigNode(new ReadContext(), ["backup"], undefined, BACKUP).read(backupType);
 
-/** The failover of a service without standbys, which never takes place. */
+/** The placeholder failover settings for a service without standbys, which never fails over. */
 const NO_FAILOVER: Failover = {
   takes: NEVER,
   isAutomatic: true,
@@ -133,9 +133,9 @@ function failoverOf(
 }
 
 /**
- * Returns `data` with the Kubernetes API of its pods' cluster added to the failover's needs, if the failover
- * manager uses that API. The API is not added if it depends on the database itself, because it could not then
- * hold the database's lock. `dependsOn` tests whether one service needs another.
+ * Returns `data` with the Kubernetes API added to the failover's needs, if the database runs as pods and its
+ * failover manager uses their cluster's API. An API that itself depends on the database is not added, because
+ * it could not hold the database's lock. `dependsOn` tests whether one service needs another.
  */
 export function withManagerNeeds(
   { clusters, groups, instances }: Compilation,

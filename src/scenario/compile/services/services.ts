@@ -29,7 +29,7 @@ interface ExpandedService {
   readonly prefix: string;
 }
 
-/** A quorum with the name that it has in the `quorum` key of its service. */
+/** A quorum as a service declares it. `called` is its name under the service's scenario key `quorum`. */
 interface DeclaredQuorum {
   readonly service: ExpandedService;
   readonly called: string;
@@ -70,8 +70,8 @@ export function addServices(compilation: Compilation): void {
   );
   const needed = services.map(({ terms }) => terms.flatMap(({ parts }) => servicesAmong(parts)));
   const withData = new Set(compilation.data.map(({ service }) => service));
-  // The services that a failover needs count when checking for circular dependencies, but their data does not
-  // count as this service's data.
+  // The services that a failover needs are included in the check for circular dependencies, but not in
+  // `hasData` below.
   const locks = new Map(
     compilation.data.map(({ service, failover }) => [service, servicesAmong(failover.needs)]),
   );

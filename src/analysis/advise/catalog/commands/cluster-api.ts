@@ -1,4 +1,7 @@
-/** Builds commands for Cluster API. No export shows its objects, so their names are placeholders. */
+/**
+ * Builds commands for Cluster API. Its objects appear in no imported inventory, so their names are
+ * placeholders.
+ */
 
 import type { Model } from "../../../../model/model.ts";
 import type { RealSetting } from "../../advice.ts";
@@ -15,7 +18,10 @@ export function clusterApiSetting(summary: string, ...lines: readonly string[]):
   return shellSetting(`${summary} (only with Cluster API)`, steps, DOCUMENTATION_URLS.clusterApi);
 }
 
-/** Returns whether a MachineHealthCheck watches nodes that are VMs of the cluster of `group`. */
+/**
+ * Returns whether a MachineHealthCheck watches any Kubernetes node that runs as a VM in the cluster of
+ * `group`.
+ */
 export function usesClusterApi({ hosts, clusters }: Model, { cluster }: SiteGroup): boolean {
   return hosts.some(
     ({ nestedIn = -1, cluster: inner }) =>

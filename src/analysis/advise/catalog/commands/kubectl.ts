@@ -26,12 +26,14 @@ export interface KubectlTarget {
   readonly object: string;
 }
 
-/** Returns the start of a command for objects of `cluster` that have no namespace. */
+/**
+ * Returns the kubectl command prefix for the cluster-scoped objects of `cluster`, with `--context` if needed.
+ */
 export function kubectlFor({ name, needsContext }: SiteCluster): string {
   return needsContext ? sh`kubectl --context ${`CONTEXT_OF_${name}`}` : "kubectl";
 }
 
-/** Returns the start of a command for objects in `namespace`. */
+/** Returns the kubectl command prefix for objects in `namespace`. */
 export function kubectlIn(cluster: SiteCluster, namespace = "NAMESPACE"): string {
   return `${kubectlFor(cluster)} -n ${shellWord(namespace)}`;
 }
@@ -102,7 +104,10 @@ export function createCommand(kubectl: string, manifest: object): string {
   return `printf %s \\\n  ${jsonWord(manifest)} |\n  ${kubectl} create -f -`;
 }
 
-/** Returns the command that resizes an object. It fails unless the object has the `current` replicas. */
+/**
+ * Returns the command that scales an object to `replicas`. The command fails unless the object's replica
+ * count equals `current`.
+ */
 export function scaleCommand({ kubectl, object }: KubectlTarget, current: number, replicas: number): string {
   return `${kubectl} scale ${object} \\\n  --current-replicas=${current} --replicas=${replicas}`;
 }

@@ -20,10 +20,12 @@ import {
   wrappedShellCommand,
 } from "./settings.ts";
 
-/** The longest name of a label. */
+/** The maximum length of a Kubernetes label name, in characters. */
 const LABEL_MAX = 63;
 
-/** Returns a setting that runs `commands` on each VM of `groups`, after the commands `first`. */
+/**
+ * Returns a setting that runs the commands in `first` once, and then runs `commands` for each VM of `groups`.
+ */
 export function forEachVm(
   summary: string,
   groups: readonly SiteGroup[],
@@ -95,7 +97,8 @@ export function vmAntiAffinity(group: SiteGroup): RealSetting {
   };
   const list = `${TEMPLATE_SPEC}/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution`;
   return forEachVm("a new label and podAntiAffinity", [group], (vm) => [
-    // Merging an empty map creates the list's parents, and keeps them if they exist.
+    // Merging an empty map creates the parent fields of the anti-affinity list if they are missing, and
+    // leaves existing ones unchanged.
     patchCommand(vm, "merge", {
       spec: { template: { metadata: { labels }, spec: { affinity: { podAntiAffinity: {} } } } },
     }),

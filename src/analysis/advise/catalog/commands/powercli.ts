@@ -3,7 +3,10 @@ import type { RealSetting } from "../../advice.ts";
 import type { SiteCluster } from "../site.ts";
 import { DOCUMENTATION_URLS, indented } from "./settings.ts";
 
-/** Quotes `text` for PowerShell, which also ends a string at the typographic single quotes. */
+/**
+ * Quotes `text` for PowerShell. Typographic single quotes are escaped too, because they also end a PowerShell
+ * string.
+ */
 export function powerShellWord(text: string): string {
   return `'${text.replace(/['\u2018-\u201b]/g, "$&$&")}'`;
 }
@@ -29,7 +32,10 @@ function named(noun: string, names: readonly string[]): string {
   return `Get-${noun} | Select-Named ${names.length > 1 ? `@(${words.join(",")})` : words[0]}`;
 }
 
-/** Returns the line that assigns some hosts or VMs of `$cluster` to `variable`. */
+/**
+ * Returns a PowerCLI line that looks up the hosts or VMs called `names` in `$cluster`, and assigns them to
+ * `variable`.
+ */
 export function lookUpLine(variable: string, noun: "VM" | "VMHost", names: readonly string[]): string {
   return `${variable} = $cluster | ${named(noun, names)}`;
 }

@@ -7,7 +7,7 @@ import type {
   RealWorkload,
 } from "../../../../scenario/real-names.ts";
 
-/** Returns the placeholder for the real name of what the scenario calls `name`. */
+/** Returns a placeholder to use in commands when the real name of the scenario object `name` is unknown. */
 export function placeholderFor(name: string): string {
   return `NAME_OF_${name}`;
 }

@@ -1,4 +1,7 @@
-/** Builds the text of real settings, in which names from the scenario are always quoted. */
+/**
+ * Builds the commands and procedures that apply a change on the real platform. Names from the scenario are
+ * always quoted.
+ */
 import { shellWord } from "../../../../text/shell-word.ts";
 import type { RealSetting } from "../../advice.ts";
 
@@ -49,7 +52,7 @@ export function shellSetting(summary: string, steps: readonly string[], source: 
   return { language: "sh", summary, text: chainCommands(steps), source };
 }
 
-/** Returns a change that is a purchase or a procedure, and so has no command. */
+/** Returns the instructions for a purchase or a procedure, which are plain text instead of a command. */
 export function procedureSetting(text: string): RealSetting {
   return { language: "text", summary: text, text, source: null };
 }
@@ -58,7 +61,10 @@ export const VM_RESTART_NOTE = "# A restart erases data in memory and on ephemer
 
 export const NEW_SERVER_NOTE = "# A new server is empty. Keep the old one until its data has been moved.";
 
-/** Returns the command that creates a replacement for an OpenStack server, with the quoted `option`. */
+/**
+ * Returns the command that creates a replacement for an OpenStack server. `option` must already be quoted for
+ * the shell.
+ */
 export function openStackCreateServerCommand(option: string, name: string): string {
   return `openstack server create ${option} \\\n${sh`  --flavor FLAVOR --image IMAGE --network NETWORK -- ${name}`}`;
 }

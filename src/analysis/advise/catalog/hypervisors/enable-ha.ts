@@ -1,4 +1,4 @@
-/** Turns on the hypervisor's own restart of the VMs of a failed host. */
+/** Turns on hypervisor HA, which restarts the VMs of a failed host automatically. */
 import { patchAt } from "../../patch.ts";
 import { powerCliSetting } from "../commands/powercli.ts";
 import { proxmoxResource } from "../commands/real-objects.ts";

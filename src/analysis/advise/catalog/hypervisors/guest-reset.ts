@@ -1,4 +1,4 @@
-/** Lets the platform reset a hung guest, instead of a responder. */
+/** Makes the platform reset a hung guest automatically, so that no responder has to. */
 import { isNever } from "../../../../kernel/distributions.ts";
 import { patchAt } from "../../patch.ts";
 import { setIfAbsentCommand, TEMPLATE_SPEC } from "../commands/kubectl.ts";

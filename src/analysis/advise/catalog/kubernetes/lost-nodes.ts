@@ -3,7 +3,10 @@ import type { SiteCluster, SiteGroup, SiteView } from "../site.ts";
 
 export const POWER_OFF_WARNING = "The node must be off first, or two writers can corrupt a volume.";
 
-/** Returns the workloads of `cluster` that wait for a lost node, although they could run on another. */
+/**
+ * Returns the workloads of `cluster` whose pods stay stuck on a lost node, although they could run on another
+ * node.
+ */
 export function strandedWorkloadsIn(site: SiteView, cluster: SiteCluster): SiteGroup[] {
   return site.groups.filter(
     ({ cluster: { name }, workload }) =>

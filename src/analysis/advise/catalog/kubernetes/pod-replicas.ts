@@ -1,4 +1,4 @@
-/** Adds a replica to a workload that can have one. */
+/** Adds a replica to a workload if it is safe to run another one. */
 
 import { scaleCommand, workloadSetting, workloadTarget } from "../commands/kubectl.ts";
 import { DOCUMENTATION_URLS } from "../commands/settings.ts";

@@ -3,7 +3,7 @@ import { type SoftwareKind, softwareKindByName } from "../../../../catalog/state
 import type { ReplicaObstacle } from "../../advice.ts";
 import type { SiteGroup } from "../site.ts";
 
-/** Returns why no further copy of the pods of `group` may run, or undefined if one may. */
+/** Returns the reason why `group` cannot safely run another replica, or undefined if it can. */
 export function replicaObstacle(group: SiteGroup): ReplicaObstacle | undefined {
   const { replicable, isInEstate, workload, instances, storage } = group;
   if (replicable !== undefined) return replicable ? undefined : "declared";

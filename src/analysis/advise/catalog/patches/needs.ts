@@ -4,7 +4,10 @@ import { pathText } from "../../../../scenario/paths.ts";
 import type { Patch } from "../../patch.ts";
 import type { SiteView } from "../site.ts";
 
-/** Returns the patch that replaces each dependency for which `replace` returns another. */
+/**
+ * Returns a patch that replaces each dependency under `needs` with the result of `replace`. A dependency is
+ * kept if `replace` returns undefined.
+ */
 export function replaceNeedsPatch(site: SiteView, replace: (need: string) => string | undefined): Patch {
   const hosts = site.clusters.flatMap(({ path }) =>
     site.keysAt(...path, "hosts").map((key) => [...path, "hosts", key]),

@@ -34,7 +34,9 @@ export interface ResizableHosts {
    * The number of hosts to add or remove at a time, so that the group stays evenly spread over its locations.
    */
   readonly step: number;
-  /** Returns the patch that gives the group a total of `hosts`, which must differ by whole steps. */
+  /**
+   * Returns the patch that resizes the group to `hosts` hosts. The size must change by a multiple of `step`.
+   */
   resized(hosts: number): Patch;
 }
 

@@ -41,7 +41,7 @@ function spreadOver(
   const patch = patchAt(path, { spread: level, ...(group.initialPlacements.length > 0 && { in: null }) });
   if (cluster.product === "vsphere") {
     const used = places.slice(0, vms.length);
-    // All lookups come first, so that a missing object leaves no rule half made.
+    // The script looks up all objects first, so that a missing one cannot leave a rule half created.
     const lookups = used.flatMap(({ hosts }, place) => [
       lookUpLine(`$hosts${place}`, "VMHost", cluster.real.hostNames(hosts)),
       lookUpLine(

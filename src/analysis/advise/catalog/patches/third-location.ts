@@ -22,7 +22,10 @@ export function domainKeyOf(site: SiteView, place: string): string {
   return keys.find(lists) ?? place.replace(/-\d+$/, "");
 }
 
-/** Returns a domain of the kind `level` that fails like the existing location `like`. */
+/**
+ * Returns the definition of a domain of the kind `level`, with the same failure modes as the existing
+ * location `like`.
+ */
 function locationLike(site: SiteView, level: string, like: string): RawMap {
   const failures = site.at(["domains", domainKeyOf(site, like), "failures"]);
   return { kind: level, ...((isMap(failures) || typeof failures === "string") && { failures }) };

@@ -98,8 +98,8 @@ export const cloudNativePg: Operator = {
       for (const [key, terms] of Object.entries(affinity?.additionalPodAntiAffinity ?? {}))
         podAntiAffinity[key] = [...(podAntiAffinity[key] ?? []), ...terms];
       const { instances = 1, postgresql: { synchronous } = {} } = spec;
-      // The operator moves the primary role off a cordoned node. Without a standby it cannot, so the budget
-      // of a single instance blocks the drain.
+      // The operator switches the primary over to a standby when its node is cordoned. A single instance has
+      // no standby, so its disruption budget blocks the drain.
       const budget = instances > 1 ? { maxUnavailable: 1 } : { minAvailable: 1 };
       return {
         metadata,

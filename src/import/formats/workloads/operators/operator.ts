@@ -1,5 +1,6 @@
 /**
- * Defines what the import knows of an operator, and turns that into the objects that the operator creates.
+ * Defines the interface for reading a Kubernetes operator's custom resources, and builds the StatefulSets,
+ * Services and Ingresses that represent them.
  */
 
 import type { z } from "zod";
@@ -23,14 +24,14 @@ export const ZONE_KEY = "topology.kubernetes.io/zone";
 
 /** The reader of one Kubernetes operator's custom resources. */
 export interface Operator {
-  /** The API group of each kind of resource that `read` takes. */
+  /** Maps each kind of custom resource that `read` parses to a pattern for its API group. */
   readonly kinds: Readonly<Record<string, RegExp>>;
   readonly read: (read: ObjectReader) => OperatedPods[];
   /** The fields of a resource's `spec` that have no bearing on the model, separated by white space. */
   readonly irrelevant: string;
   /**
-   * Returns the Service that the pods with these labels call, for pods whose settings do not name that
-   * Service.
+   * Returns the name of a Service that pods with these labels are known to call, although their settings do
+   * not mention it.
    */
   readonly callOf?: (labels: PodLabels) => string | undefined;
   /**
@@ -56,7 +57,10 @@ export interface Operator {
 
 /** The other services to which the definition of a cluster can refer. */
 export interface ClusterSurroundings {
-  /** Returns the service of the operator that performs the failovers, if the files have it. */
+  /**
+   * Returns the service of the operator that performs the failovers, or undefined if that operator is not in
+   * the input files.
+   */
   readonly operator: () => InventoryService | undefined;
   /** Adds an internal service for a part of the cluster. */
   readonly addPart: (suffix: string, define: ServiceDefinition) => InventoryService;
@@ -73,14 +77,20 @@ export interface ClusterMember extends Pick<WorkloadManifest, "operated"> {
   readonly racks?: readonly (string | undefined)[];
 }
 
-/** A set of equal pods that an operator runs. `metadata` has the name of their StatefulSet or other owner. */
+/** A set of identical pods that an operator runs. `metadata` names their StatefulSet or other owner. */
 export interface OperatedPods extends NonNullable<WorkloadManifest["operated"]> {
   readonly metadata: ObjectIdentity;
   readonly replicas: number;
-  /** Whether each pod waits for the earlier ones. */
+  /**
+   * Whether each pod starts only after the previous ones are ready, as with the OrderedReady policy of a
+   * StatefulSet.
+   */
   readonly isOrdered?: boolean;
   readonly labels: PodLabels;
-  /** The fields of the pod template. They are parsed again, so they may be incomplete. */
+  /**
+   * Fields of the pod template's spec. They may be incomplete, because `WORKLOAD` parses them again and fills
+   * in the defaults.
+   */
   readonly pod?: { readonly [Key in keyof PodTemplateSpec]?: unknown };
   readonly resources?: z.infer<typeof RESOURCES>;
   readonly volume?: { readonly size?: number; readonly storageClass?: string };
@@ -136,7 +146,10 @@ export function ingressesOf({ metadata, services, ingress }: OperatedPods): Ingr
   return [INGRESS.parse({ metadata: { ...metadata, name: ingress.name }, spec })];
 }
 
-/** Returns the field `podAntiAffinity` that separates the pods with these labels. */
+/**
+ * Returns a `podAntiAffinity` value that keeps the pods with these labels in different domains of
+ * `topologyKey`.
+ */
 export function podAntiAffinityOver(
   topologyKey: string,
   matchLabels: PodLabels,
@@ -153,7 +166,10 @@ export function selectorFor(matchLabels: PodLabels): NonNullable<BudgetManifest[
   return { matchLabels, matchExpressions: [] };
 }
 
-/** Defines a database whose primary has the label `roleKey`, and whose failover needs the Kubernetes API. */
+/**
+ * Returns the cluster definition for a database whose failover needs the Kubernetes API. `roleKey` is the pod
+ * label whose value identifies the primary.
+ */
 export function databaseDefinition(
   manager: FailoverManager,
   roleKey: string,

@@ -7,8 +7,8 @@ import type { KubernetesNode } from "../../../node.ts";
 import type { ClusterMember, ClusterSurroundings } from "./operator.ts";
 
 /**
- * Chooses nodes for the replicas that have none in `current`, so that all are spread evenly over the values
- * of the label `key`.
+ * Returns a node for each replica. Replicas without a node in `current` get one from `eligible`, so that the
+ * replicas are spread evenly over the racks. `key` is the node label that names the rack.
  */
 export function spreadOverRacks(
   key: string,
@@ -27,9 +27,9 @@ export function spreadOverRacks(
 }
 
 /**
- * Returns a function that states, in scenario syntax, how many pods or racks of `members` must be up, given
- * that they hold copies of the data. Up to `spare` pods may be down or, with rack awareness, as many whole
- * racks as together hold `spare` copies.
+ * Returns a function that gives the requirement, in scenario syntax, of `members` that hold replicated data.
+ * Up to `spare` pods may be down. With rack awareness, whole racks may be down as long as they hold at most
+ * `spare` copies in total.
  */
 export function replicatedDataNeed(
   members: readonly ClusterMember[],

@@ -48,7 +48,10 @@ const [CLUSTER, NAME, CONTROLLER, BROKER] = ["cluster", "name", "controller-role
   (key) => `strimzi.io/${key}`,
 );
 
-/** Returns the number of copies that every topic can lose, including those for offsets and transactions. */
+/**
+ * Returns the number of replicas that every topic can lose and still accept writes. This includes the
+ * internal topics for offsets and transactions.
+ */
 function spareBrokers(config: NonNullable<z.infer<typeof NODES>["config"]>): number {
   const inSync = config["min.insync.replicas"] ?? 1;
   const spare = Math.min(
@@ -139,8 +142,8 @@ export const strimzi: Operator = {
       return (names) => ({
         needs: brokers[0] && needed(names),
         quorum: voters[0] && { "kafka-metadata": names.podsOf(voters.map(({ id }) => id)) },
-        // The 2 s are the default of KRaft's controller.quorum.fetch.timeout.ms. ZooKeeper is assumed to be
-        // as fast.
+        // KRaft's controller.quorum.fetch.timeout.ms defaults to 2 s. ZooKeeper is assumed to be equally
+        // fast.
         "election-timeout": voters[0] && "2s",
       });
     },

@@ -21,7 +21,7 @@ export function noteUnreadSettings(
 ): void {
   const paths = { read: new Set<string>(), unread: new Set<string>() };
   addUnreadFields({ spec: resource.spec }, [schema], paths);
-  // An entry matches the end of a path, and "*" stands for any text.
+  // Each irrelevant field is matched against the end of a field path, with "*" as a wildcard.
   const endings = `${IRRELEVANT} ${irrelevant}`
     .trim()
     .replaceAll(".", "\\.")

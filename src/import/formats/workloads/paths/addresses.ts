@@ -13,7 +13,9 @@ const NOT_A_HOST =
 const HOST_KEY = /(host(name)?|server|addr(ess)?|ur[il]|endpoint|upstream|backend|broker|_pass)(e?s)?$|^_h$/;
 const WORD = /[\w.-]+/g;
 const HOST_LENGTH_MAX = 253;
-/** The number of characters before a word that are searched for the key whose value it is. */
+/**
+ * The maximum number of characters that are examined of a key, and of the text between a key and its value.
+ */
 const KEY_REACH = 80;
 
 function normalized(key: string): string {
@@ -70,7 +72,8 @@ export function servicesNamedBy(host: string): { name: string; namespace?: strin
     .split(".");
   const at = labels.indexOf("svc", 2);
   if (at === 2 || at === 3) return [{ name: labels[at - 2], namespace: labels[at - 1], isFull: true }];
-  // The name of a StatefulSet's pod can precede that of its Service.
+  // The host name may begin with the name of a StatefulSet's pod, as in db-0.db, so it is also tried without
+  // that label.
   return [...(/-\d+$/.test(labels[0]) ? [labels.slice(1)] : []), labels]
     .filter(({ length }) => length === 1 || length === 2)
     .map(([name, namespace]) => ({ name, namespace }));

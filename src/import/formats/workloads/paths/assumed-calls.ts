@@ -17,7 +17,10 @@ import { CALLS_MAX, type GraphWorkload, type ServiceGraph } from "./service-grap
  */
 const ASSUMED_MAX = 5000;
 
-/** Returns the services behind Kubernetes Services that an application could need. */
+/**
+ * Returns the services that an application might call: the applications and stores behind Kubernetes Services
+ * that carry requests.
+ */
 export function possibleCallees(graph: ServiceGraph): InventoryService[] {
   return [...graph.targets(carriesRequests).keys()].filter((service) =>
     ["application", "store"].includes(graph.workloadOf(service).purpose),
@@ -39,8 +42,8 @@ export function hasApplicationBackend(graph: ServiceGraph, { backends }: Propose
 }
 
 /**
- * Returns a predicate for whether `callers` require a service. A service also counts as required if they
- * require all its workloads through other services.
+ * Returns a predicate that tests whether `callers` require a service, directly or indirectly. A service also
+ * counts as required if all its workloads belong to other required services.
  */
 export function requiredServiceTest(
   callers: readonly InventoryService[],
@@ -50,8 +53,8 @@ export function requiredServiceTest(
 }
 
 /**
- * Assumes that each entry point calls the Services that no known call reaches, within its Helm release or
- * else its namespace.
+ * Adds assumed calls from each entry point to the services that no known call reaches. The candidates come
+ * from the Helm release of its backends or, failing that, from their namespace.
  */
 export function addAssumedCalls(
   graph: ServiceGraph,

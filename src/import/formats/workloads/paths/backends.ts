@@ -29,24 +29,30 @@ import type { WorkloadIndex } from "../workload-index.ts";
 import type { ServiceAddress } from "./calls.ts";
 import { quorumEvidenceOf } from "./products.ts";
 
-/** Matches the labels that a controller sets on single pods, and that the template therefore lacks. */
+/**
+ * Matches the labels that a controller sets on individual pods, such as a role. They are absent from the pod
+ * template.
+ */
 const POD_STATE = /role$|pod-name$|pod-index$|-active$|ismaster$|-hash$/i;
 const POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
 const POD_INDEX_LABEL = "apps.kubernetes.io/pod-index";
 
 /**
- * The services that can answer a call: single workloads, groups behind one Service, and the clusters of
- * operators.
+ * The services that can answer a call: single workloads, groups of workloads behind one Service, and
+ * operator-managed clusters such as databases.
  */
 export class Backends {
   readonly services: InventoryService[] = [];
-  /** The databases and other clusters of operators. */
+  /** The services that stand for operator-managed databases and other clusters. */
   readonly clusters = new Set<InventoryService>();
   readonly #index: WorkloadIndex;
   readonly #notes: WorkloadNotes;
-  /** Maps each workload whose pods only an operator creates to the workload of that operator. */
+  /**
+   * Maps the ID of each workload whose pods only an operator can create to the ID of the operator's own
+   * workload.
+   */
   readonly creators = new Map<number, number>();
-  /** For each workload, the service that its callers need. */
+  /** The service that a call to each workload depends on, indexed by workload ID. */
   readonly #ofWorkload: InventoryService[] = [];
   readonly #ofSet = new Map<string, InventoryService>();
   readonly #named: (name: string, namespace?: string) => (NamedObject & { id: number })[];

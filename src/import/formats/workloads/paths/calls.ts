@@ -14,7 +14,10 @@ export interface ServiceAddress {
   readonly pod?: string;
 }
 
-/** The addresses in one setting. `source` names the setting in the estate. */
+/**
+ * The Service addresses found in one setting of a workload. `source` is how the estate refers to that
+ * setting.
+ */
 export interface AddressMention extends CallEvidence {
   readonly source: string;
   readonly addresses: readonly ServiceAddress[];
@@ -58,7 +61,8 @@ export class CallFinder {
     return servicesNamedBy(host).flatMap(({ name, namespace, isFull }) => {
       const found = this.#services(name, namespace ?? from);
       if (new Set(found.map(({ metadata }) => namespaceOf(metadata))).size > 1) return [];
-      // A Service without a namespace must not match a file name such as web.conf.
+      // A Service without a namespace matches any namespace, so this filter keeps a file name such as
+      // web.conf from being read as the Service web in the namespace conf.
       return found.filter(
         ({ metadata }) => isFull || [undefined, from, namespaceOf(metadata)].includes(namespace),
       );

@@ -13,9 +13,9 @@ export function clusterDnsOf(
 }
 
 /**
- * Adds a required call to cluster DNS to every service that requires another workload, or is assumed to. An
- * estate has such calls only for entry points. The `webhooks` and their callees are exempt, because they and
- * new DNS pods would otherwise wait for each other forever.
+ * Adds a required call to cluster DNS to every service with a required or assumed call to another workload.
+ * Only `whatif` does this; in an estate, only entry points call DNS. The `webhooks` and their callees are
+ * exempt, because they and new DNS pods would otherwise wait for each other forever.
  */
 export function addInternalDnsCalls(
   graph: ServiceGraph,

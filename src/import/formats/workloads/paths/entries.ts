@@ -96,8 +96,9 @@ export function addAuthentication(
       graph.finder.resolve(host, namespace) ?? graph.finder.resolve(host, front?.namespace),
     );
     if (inside) return [inside];
-    // A public host name leads back into the cluster, to the backends of those routes for that host that need
-    // no authentication themselves. The variable `$host` stands for the host of the request.
+    // The URL may use a public host name that is routed back into the cluster. The servers are then the
+    // backends of that host's unauthenticated routes. The variable `$host` stands for the host of the
+    // request.
     return (host.startsWith("$") ? (point.hosts ?? []) : [host])
       .flatMap((each) => published.get(each) ?? [])
       .flatMap(({ entry }) => (entry.point.authServers?.length ? [] : entry.backends));

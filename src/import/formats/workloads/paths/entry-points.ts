@@ -21,14 +21,14 @@ import { ingressClassesOf } from "./products.ts";
 import { type AuthServer, TraefikRouting } from "./traefik.ts";
 
 export interface EntryPoint extends NamedObject {
-  /** The suffix of the name of the service that is proposed for the entry point, such as "ingress". */
+  /** The suffix for the name of the entry point's service, such as "ingress". */
   readonly suffix: string;
   readonly backends: readonly ObjectIdentity[];
   /**
    * The ingress class or gateway that serves the entry point, with the exported workloads that implement it.
    */
   readonly controller?: { readonly name: string; readonly workloads: readonly number[] };
-  /** The public names under which it is reached. */
+  /** The public host names of the entry point. */
   readonly hosts?: readonly string[];
   readonly authServers?: readonly AuthServer[];
   readonly namesLast?: boolean;
@@ -44,7 +44,10 @@ const ROUTER_LABEL = "ingresscontroller.operator.openshift.io/deployment-ingress
 const AUTH_URL_KEY = /(ingress\.kubernetes\.io|haproxy-ingress\.github\.io)\/auth-url$/;
 const MIDDLEWARES_KEY = "traefik.ingress.kubernetes.io/router.middlewares";
 
-/** Finds the workloads that serve a class or a gateway. Each function returns their IDs. */
+/**
+ * Looks up the controller workloads that implement an ingress class or a gateway. Each function returns
+ * workload IDs.
+ */
 interface ControllerLookup {
   readonly defaultClass: NamedObject | undefined;
   readonly ofClass: (name: string | undefined) => readonly number[];
@@ -72,8 +75,8 @@ function controllersIn(read: Manifests["read"], index: WorkloadIndex): Controlle
   });
   const ofClass = (name: string | undefined): number[] => {
     const { controller, controllerName } = classNamed(name)[0]?.spec ?? {};
-    // Without a class name, the controllers are used only if they are all of one product. Cilium is ignored
-    // then, because it usually provides only the pod network.
+    // If no class is named, all ingress controllers match, provided that they are the same product. Cilium is
+    // then ignored, because it usually provides only the pod network.
     const likely = controllers.filter(({ classes }) =>
       name ? classes.test(controller ?? controllerName ?? name) : !classes.test("cilium"),
     );
@@ -172,7 +175,10 @@ export function entryPointsOf({ services, ingresses, read }: Manifests, index: W
   ];
 }
 
-/** Returns the `references` of `owner` that are of the `wanted` kind and get traffic. */
+/**
+ * Returns the name and namespace of each reference that has the `wanted` kind and a nonzero weight. A
+ * reference without a namespace gets the namespace of `owner`.
+ */
 function targetsOf(
   references: readonly (ObjectIdentity & { kind?: string; weight?: number })[] | undefined,
   wanted: string,

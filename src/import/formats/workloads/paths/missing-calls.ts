@@ -81,7 +81,10 @@ function callersWithGap(
   }));
 }
 
-/** Notes the stores and services that an entry point does not require, although it might. */
+/**
+ * Adds notes about the stores and other services that an entry point may need, although no call to them was
+ * found.
+ */
 function noteUncalled(graph: ServiceGraph, entries: readonly InventoryService[], notes: WorkloadNotes): void {
   const isStore = (service: InventoryService): boolean =>
     service.members.length > 0 && !service.role && graph.workloadOf(service).purpose === "store";
@@ -113,7 +116,10 @@ function noteUncalled(graph: ServiceGraph, entries: readonly InventoryService[],
   addNote(notes, "unreached-neighbors", [...uncalled], { concerns: affects, callees: [...uncalled] });
 }
 
-/** Notes the workloads without a Service that share a release with one that serves requests. */
+/**
+ * Adds a note about background workers: workloads without a Service whose Helm release also has a workload
+ * that serves requests.
+ */
 function noteWorkers(graph: ServiceGraph, entries: readonly InventoryService[], notes: WorkloadNotes): void {
   const keyOf = (service: InventoryService): string | undefined => {
     const release = helmReleaseOf(graph.workloadOf(service));

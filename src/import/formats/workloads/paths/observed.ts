@@ -17,7 +17,10 @@ import type { ProposedEntry } from "./entries.ts";
 import { dependencyStrength } from "./purposes.ts";
 import { addCall, type ServiceGraph } from "./service-graph.ts";
 
-/** A Service or a workload, under one of the names by which telemetry can know it. */
+/**
+ * A Service or workload that can be the caller or callee of an observed call, with one name that telemetry
+ * may use for it.
+ */
 interface KnownParty extends NamedObject {
   readonly name: string;
   readonly members: () => readonly number[];
@@ -26,7 +29,10 @@ interface KnownParty extends NamedObject {
 
 const SOURCE = "observed";
 
-/** Adds the `observed` calls to `graph`, and marks their parties as matched. */
+/**
+ * Adds the `observed` calls to `graph`, and sets `isMatched` on the callers and callees that were found in
+ * the cluster.
+ */
 export function addObservedCalls(
   graph: ServiceGraph,
   { services }: Manifests,
@@ -59,7 +65,7 @@ export function addObservedCalls(
     .filter((service) => graph.isCaller(service))
     .flatMap((service) => service.members.map((id) => ({ id, service })));
   const servicesOf = new Map(grouped(memberships, ({ id }) => id));
-  // An ingress controller's observed calls are kept apart, because it serves many routes, and each route
+  // The observed calls of an ingress controller are skipped, because it serves many routes, and each route
   // needs only its own backends.
   const routers = new Set(entries.flatMap(({ front }) => front?.members ?? []));
   for (const { caller, callee } of observed) {

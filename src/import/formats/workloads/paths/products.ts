@@ -33,7 +33,10 @@ const CONTROLLERS: readonly (readonly [RegExp, RegExp])[] = [
 const NOT_A_CONTROLLER =
   /^svclb-|default-?backend|admission|operator|exporter|forward-auth|-agent\b|whoami|error-pages/;
 
-/** The roles in which the members of a store vote, each with the images that can have that role. */
+/**
+ * Pairs of an image pattern and a workload name pattern that together identify the voting members of a store,
+ * such as a Redis image in a workload named sentinel.
+ */
 const VOTING_ROLES: readonly (readonly [image: RegExp, role: RegExp])[] = [
   [/redis|valkey/, /\bsentinel\b/],
   [/mysql|mariadb|percona/, /\b(galera|xtradb|pxc)\b/],
@@ -67,8 +70,8 @@ export interface QuorumEvidence {
 }
 
 /**
- * Returns the evidence that a majority of the pods of a workload must be up, if there is any. The name and
- * the ports count only where the image and the command leave that open.
+ * Returns the evidence that a workload needs a majority of its pods, or undefined if there is none. Its name
+ * and ports are used only if its image and command are inconclusive.
  */
 export function quorumEvidenceOf(workload: WorkloadManifest): QuorumEvidence | undefined {
   const { containers } = workload.spec.template.spec;
@@ -101,8 +104,8 @@ function startsEtcdProxy(words: readonly string[]): boolean {
 }
 
 /**
- * Returns whether a command starts a voting member of ZooKeeper, etcd or ClickHouse Keeper. Merely naming one
- * is not enough, because a client does so in the value of an option, or as a host that it waits for.
+ * Returns whether a command starts a voting member of ZooKeeper, etcd or ClickHouse Keeper. A mere mention of
+ * the product does not count, because clients also name it in option values or as a host to wait for.
  */
 function startsVoter(words: readonly string[]): boolean {
   const [program = "", subcommand = ""] = words.filter(

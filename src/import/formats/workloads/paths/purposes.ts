@@ -38,7 +38,7 @@ const TELEMETRY_SETTING =
   /(^|[-_.])(otel|otlp|opentelemetry|jaeger|zipkin|tracing|(dog)?statsd|apm|syslog|logstash|fluentd?|sentry_dsn|dd_agent)([-_.]|$)|^-*(traces?|metrics|logs?|logging|telemetry)[-_.](?!db|database|service|api)/i;
 /** Matches the stores in which telemetry is commonly kept. */
 const TELEMETRY_STORE = new RegExp(anyProductPattern("telemetry"));
-/** Matches the stores that need no other product. */
+/** Matches the data stores that run without depending on any other product. */
 const SELF_CONTAINED = new RegExp(anyProductPattern("selfContained"));
 
 /**
@@ -86,9 +86,12 @@ export function isGateway(workload: WorkloadManifest): boolean {
   );
 }
 
-/** The evidence for a call. */
+/**
+ * Describes where a callee's address was found, and other context that determines how much the caller needs
+ * the callee.
+ */
 export interface CallEvidence {
-  /** The name of the variable, flag or file. */
+  /** The name of the environment variable, flag or file that holds the address. */
   readonly setting: string;
   /**
    * True if the caller imports or mounts a whole ConfigMap, most of which may be meant for other workloads.

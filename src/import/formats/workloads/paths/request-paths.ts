@@ -1,4 +1,7 @@
-/** Builds the graph of a cluster's services, from each entry point to all that its requests pass through. */
+/**
+ * Builds the call graph of a cluster's services, from each entry point to every service that its requests
+ * pass through.
+ */
 
 import type { InventoryApplications, InventoryService, ObservedCall } from "../../../applications.ts";
 import { addGeneralNote } from "../../../notes/add.ts";

@@ -24,8 +24,8 @@ import {
 /** Matches the names of Services that different kinds of workload share for peer discovery or monitoring. */
 const DISCOVERY = /(memberlist|gossip(-ring)?|metrics|discovery)$/;
 /**
- * A workload that names more Services than this is taken for a directory, such as a dashboard, and not for
- * their caller. The number is an assumption.
+ * The maximum number of Services that one workload is believed to call. A workload that names more, such as a
+ * dashboard, is treated as a directory of links and gets no inferred calls. The number is an assumption.
  */
 export const CALLS_MAX = 100;
 const ALIASES_MAX = 5;
@@ -38,7 +38,7 @@ export class ServiceGraph {
   readonly backends: Backends;
   readonly finder: CallFinder;
   readonly workloads: readonly GraphWorkload[];
-  /** The Services without pods that are called, each with its callers. */
+  /** Maps each Kubernetes Service that is called but has no pods to its callers. */
   readonly unserved = new Map<ServiceManifest, Set<InventoryService>>();
   readonly #targets = new Map<ServiceManifest | undefined, InventoryService | undefined>();
   readonly #named: (name: string, namespace?: string) => ServiceManifest[];
@@ -72,7 +72,10 @@ export class ServiceGraph {
       this.targetOf(service);
   }
 
-  /** Returns the service of all workloads behind a Kubernetes Service. */
+  /**
+   * Returns the proposed service that combines all workloads behind a Kubernetes Service. ExternalName
+   * aliases are followed.
+   */
   targetOf(service: ServiceManifest | undefined, depth = 0): InventoryService | undefined {
     const targets = this.#targets;
     if (service === undefined || depth > ALIASES_MAX || targets.has(service)) return targets.get(service);
@@ -86,7 +89,10 @@ export class ServiceGraph {
     return targets.get(service);
   }
 
-  /** Returns what the callers of a Kubernetes Service need, which may be a single pod. */
+  /**
+   * Returns the proposed service that callers of the named Kubernetes Service depend on. It stands for a
+   * single pod if the Service selects only that pod.
+   */
   serviceOf({ name, namespace }: ObjectIdentity): InventoryService | undefined {
     const [service] = this.#named(name, namespace);
     const whole = this.targetOf(service);
@@ -104,10 +110,11 @@ export class ServiceGraph {
     return members.find(({ purpose }) => purpose === "application" || purpose === "store") ?? first;
   }
 
-  /** Returns whether the calls that the workloads of `service` make count as calls of `service`. */
+  /** Returns whether `service` inherits the calls that its workloads make. */
   isCaller(service: InventoryService): boolean {
-    // If an operator's database names another service, that is a target for backups or reports, not a
-    // dependency. The service of a single pod inherits its calls by calling the service of its workload.
+    // An operator-managed database names other services only as targets for backups or reports, which are not
+    // dependencies. A single pod's service needs no calls of its own, because it calls the service of its
+    // whole workload.
     return !this.backends.clusters.has(service) && !service.namesLast;
   }
 

@@ -95,7 +95,7 @@ export class TraefikRouting {
   }
 }
 
-/** Gives the namespace of `owner` to the `targets` that name none. */
+/** Returns `targets` with each missing namespace set to the namespace of `owner`. */
 function within(owner: ObjectIdentity, targets: readonly TraefikTarget[]): TraefikTarget[] {
   return targets.map((target) => ({ ...target, namespace: target.namespace || owner.namespace }));
 }

@@ -11,11 +11,13 @@ import { ALL_NAMESPACES, type WorkloadIndex } from "../workload-index.ts";
 
 type WebhookConfiguration = z.infer<typeof WEBHOOKS>;
 
-/** A webhook with the metadata of its configuration. */
+/**
+ * A webhook that must answer for a request to be admitted, with the metadata of its webhook configuration.
+ */
 export type RequiredWebhook = WebhookConfiguration["webhooks"][number] &
   Pick<WebhookConfiguration, "metadata">;
 
-/** The ways in which a rule can name each resource (apiserver, predicates/rules). */
+/** The entries in a webhook rule's `resources` that match pods or evictions (apiserver, predicates/rules). */
 const SPELLINGS = {
   pods: ["pods", "pods/*", "*", "*/*"],
   evictions: ["pods/eviction", "pods/*", "*/eviction", "*/*"],
@@ -42,7 +44,10 @@ export function requiredWebhooks(read: ObjectReader, resource: keyof typeof SPEL
     });
 }
 
-/** Returns the webhook servers that each workload needs. `serviceOf` finds the one behind a Service. */
+/**
+ * Maps each workload ID to the webhook servers that must admit its new pods. `serviceOf` returns the proposed
+ * service behind a Kubernetes Service.
+ */
 export function webhooksByWorkload(
   read: ObjectReader,
   index: WorkloadIndex,
