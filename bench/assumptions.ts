@@ -5,7 +5,7 @@
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { RunAccumulator, summarizeModel } from "../src/metrics/accumulators/run-accumulator.ts";
 import { estimateAssumptions } from "../src/metrics/definitions/service/assumptions.ts";
-import { unavailabilitiesOf } from "../src/metrics/definitions/service/unavailability.ts";
+import { unavailabilitiesOfRun } from "../src/metrics/definitions/service/unavailability.ts";
 import type { Model } from "../src/model/model.ts";
 import { learn } from "./learn.ts";
 import { cpuSecondsOf, median } from "./measure.ts";
@@ -29,7 +29,7 @@ export function assumptionOverhead(model: Model): number {
   const tracing = median(
     Array.from({ length: 5 }, () => accumulating(model.assumptions) - accumulating(undefined)),
   );
-  const unavailabilities = unavailabilitiesOf(withAssumptions, 0.95);
+  const unavailabilities = unavailabilitiesOfRun(withAssumptions, 0.95);
   const propagating = cpuSecondsOf(() => {
     for (const [service, unavailability] of unavailabilities.entries())
       estimateAssumptions(withAssumptions, service, unavailability, 0.95);

@@ -1,8 +1,8 @@
 /** Workloads that measure `quorate fit` on generated tickets, from the text of the log to the snippet. */
 import seedrandom from "seedrandom";
 import { fitAndRecommend } from "../src/analysis/fit/analysis.ts";
-import { fragmentLines } from "../src/analysis/fit/fragment.ts";
-import { readOutages } from "../src/analysis/fit/outages.ts";
+import { failureModeYamlLines } from "../src/analysis/fit/fragment.ts";
+import { fitInputFromOutageLog } from "../src/analysis/fit/outages.ts";
 import { readLog } from "../src/scenario/logs/read.ts";
 
 const HOUR = 3_600_000;
@@ -29,8 +29,8 @@ export function fitting(tickets: number): () => number {
   const text = ticketLog(tickets);
   const options = { confidence: 0.95, seed: "1", simulations: undefined };
   return () => {
-    fragmentLines(
-      readOutages(readLog(text, { namedBy: "command" }), {}).observed.map((times) =>
+    failureModeYamlLines(
+      fitInputFromOutageLog(readLog(text, { namedBy: "command" }), {}).observed.map((times) =>
         fitAndRecommend(times, options),
       ),
     );

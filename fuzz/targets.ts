@@ -6,7 +6,7 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parse } from "yaml";
-import { PLATFORMS } from "../src/catalog/platforms/index.ts";
+import { MACHINE_PLATFORMS } from "../src/catalog/platforms/index.ts";
 import { starterText } from "../src/cli/starters/starter.ts";
 import { damaged } from "./mutations/bytes.ts";
 import { mutatedCsv } from "./mutations/csv.ts";
@@ -41,7 +41,7 @@ const SCENARIOS: Tree[] = [
     .filter((name) => name.endsWith(".yaml") && !/two-hundred|google|trace|same-workload-/.test(name))
     .sort()
     .map((name) => textOf(`scenarios/${name}`)),
-  ...PLATFORMS.map((platform) => starterText(platform, "FILE")),
+  ...MACHINE_PLATFORMS.map((platform) => starterText(platform, "FILE")),
 ].map((text) => parse(text, { merge: true }));
 /**
  * The sample scenarios with their weights. Short scenarios are chosen more often, because they run faster.

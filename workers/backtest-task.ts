@@ -4,7 +4,7 @@
  * log.
  */
 
-import { DownTimes } from "../src/engine/attribution/down-times.ts";
+import { DownPeriodRecorder } from "../src/engine/attribution/down-times.ts";
 import { Simulation } from "../src/engine/simulation.ts";
 import type { Model } from "../src/model/model.ts";
 import { causeNames } from "../src/model/parts.ts";
@@ -47,7 +47,7 @@ export interface BacktestSetup {
 export interface SimulatedLog {
   /**
    * The outage statistics of every tested group of components, in one flat array, group after group. Within a
-   * group, they follow the order of `MEASURES`.
+   * group, they follow the order of `BACKTEST_STATISTICS`.
    */
   readonly figures: Float64Array;
   /**
@@ -60,7 +60,7 @@ export interface SimulatedLog {
 
 export class BacktestSimulator {
   readonly #setup: BacktestSetup;
-  #last: { model: Model; simulation: Simulation; downTimes: DownTimes } | undefined;
+  #last: { model: Model; simulation: Simulation; downTimes: DownPeriodRecorder } | undefined;
 
   constructor(setup: BacktestSetup) {
     this.#setup = setup;
@@ -98,17 +98,17 @@ export class BacktestSimulator {
     const { seed, view, lead, withPlanned } = this.#setup;
     const model = sampledModel(this.#setup.model, seed, replication);
     if (this.#last?.model === model) return this.#last;
-    let downTimes: DownTimes | undefined;
+    let downTimes: DownPeriodRecorder | undefined;
     const simulation = new Simulation(
       { ...model, horizon: lead + view.until },
       {
         extension: (context) => {
-          downTimes = new DownTimes(context, withPlanned);
+          downTimes = new DownPeriodRecorder(context, withPlanned);
           return { listeners: [downTimes] };
         },
       },
     );
-    this.#last = { model, simulation, downTimes: downTimes as DownTimes };
+    this.#last = { model, simulation, downTimes: downTimes as DownPeriodRecorder };
     return this.#last;
   }
 }

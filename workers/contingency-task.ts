@@ -45,14 +45,14 @@ export interface ContingencyTask {
  * The code for the outcome in which a service stays up throughout a test that fails a set of components
  * together.
  */
-export const UNAFFECTED = 0;
+export const OUTCOME_UNAFFECTED = 0;
 /**
  * The code for the outcome in which a service goes down, but recovers while the components under test are
  * still failed.
  */
 const INTERRUPTED = 1;
 /** The code for the outcome in which a service is still down at the end of a simulated failure test. */
-export const LOST = 2;
+export const OUTCOME_LOST = 2;
 
 /**
  * Returns the number of sets of `size` components in `sets`. For size 0, there is exactly one: the empty set.
@@ -64,7 +64,7 @@ export function countFailureSets(size: number, sets: Int32Array): number {
 /** The effect that each set of failed components in a batch has on each service. */
 export interface ContingencyEffects {
   /**
-   * The worst outcome (`UNAFFECTED`, `INTERRUPTED` or `LOST`) in any placement, indexed by set of failed
+   * The worst outcome (`OUTCOME_UNAFFECTED`, `INTERRUPTED` or `OUTCOME_LOST`) in any placement, indexed by set of failed
    * components and then by service.
    */
   readonly effects: Uint8Array<ArrayBuffer>;
@@ -227,7 +227,7 @@ function outageEffects(tables: readonly ColumnBatch[]): Map<number, { effect: nu
   for (let row = 0; row < rows; row++) {
     const { effect = INTERRUPTED, seconds = 0 } = effects.get(service[row]) ?? {};
     effects.set(service[row], {
-      effect: censored[row] === 1 ? LOST : effect,
+      effect: censored[row] === 1 ? OUTCOME_LOST : effect,
       seconds: seconds + duration[row],
     });
   }

@@ -1,5 +1,5 @@
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
-import { type ClosingTask, runClosingTask } from "./closing-tasks.ts";
+import { type AuxiliaryTask, runAuxiliaryTask } from "./auxiliary-tasks.ts";
 import type { ParameterSampleSimulator } from "./parameter-samples.ts";
 import { createTaskHandler } from "./simulators.ts";
 import type { ModelTask, WorkerSetup } from "./task.ts";
@@ -12,14 +12,14 @@ import type { ModelTask, WorkerSetup } from "./task.ts";
 export function createThreadHandler(
   setup: WorkerSetup,
   Sampler?: typeof ParameterSampleSimulator,
-): (task: ModelTask | ClosingTask) => unknown {
+): (task: ModelTask | AuxiliaryTask) => unknown {
   const { models, migrations } = setup;
   const branching: BranchingSimulation[] = [];
   const replicate = createTaskHandler(setup, Sampler, branching);
   return (task) => {
     if ("seed" in task) return replicate(task);
     const model = models[task.model];
-    return runClosingTask(
+    return runAuxiliaryTask(
       task,
       model,
       () => branching[task.model] ?? new BranchingSimulation(model, { migrations }),

@@ -96,7 +96,7 @@ export function findPath(
  * Returns the time in seconds at which a sample path ends. That is normally the simulation horizon. A path on
  * which importance sampling injected failures has its own end, usually when the system has recovered.
  */
-export function endOf({ horizon }: Model, { branch }: SamplePath): number {
+export function pathEndTime({ horizon }: Model, { branch }: SamplePath): number {
   return branch?.end ?? horizon;
 }
 
@@ -128,7 +128,7 @@ export function simulatePath(
   onEvents: (batch: ColumnBatch) => boolean,
 ): SimulatedPath {
   const simulation = beginPath(model, path, { timeline: true });
-  const end = endOf(model, path);
+  const end = pathEndTime(model, path);
   let events = 0;
   for (let slice = 1; slice <= SLICES; slice++) {
     events += simulation.advance(end * (slice / SLICES));

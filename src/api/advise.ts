@@ -1,8 +1,8 @@
 /** The `advise` function of the public API. */
 import type { Advice } from "../analysis/advise/advice.ts";
-import { advisableDesign, adviseOn } from "../analysis/advise/advise.ts";
+import { adviseOn, baselineDesignForAdvice } from "../analysis/advise/advise.ts";
 import type { Progress } from "../runner/pool/progress.ts";
-import { checkOptionNames, checkScenario, commonOptions } from "./options.ts";
+import { checkOptionNames, checkScenario, resolveCommonOptions } from "./options.ts";
 import type { RunOptions } from "./run.ts";
 import type { LoadedScenario } from "./scenario.ts";
 
@@ -31,6 +31,6 @@ const OPTIONS = [
 export async function advise(scenario: LoadedScenario, options: AdviseOptions = {}): Promise<Advice> {
   checkScenario(scenario);
   checkOptionNames(options, OPTIONS);
-  const request = { ...options, ...commonOptions(options) };
-  return adviseOn(advisableDesign(scenario.compiled().resolved), request);
+  const request = { ...options, ...resolveCommonOptions(options) };
+  return adviseOn(baselineDesignForAdvice(scenario.compiled().resolved), request);
 }

@@ -13,7 +13,7 @@ type CommonOptions = Pick<RunnerOptions, "seed" | "confidence" | "workers">;
  * Validates the options that all API functions share, and fills in their defaults. Throws a RangeError for an
  * invalid option.
  */
-export function commonOptions(
+export function resolveCommonOptions(
   options: Partial<CommonOptions>,
 ): CommonOptions & Pick<RunnerOptions, "version"> {
   const { confidence = 0.95, workers = defaultWorkers(), seed = "1" } = options;

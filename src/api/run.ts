@@ -1,17 +1,17 @@
 /** The `run` and `compare` functions of the public API. */
 
-import { compareExperiment } from "../analysis/compare/compare.ts";
+import { runVariantComparison } from "../analysis/compare/compare.ts";
 import { studyWarnings } from "../analysis/study/warnings.ts";
 import {
-  compatibleComparison,
-  compatibleResult,
   type Difference,
   legacyDefaults,
   type Result,
+  withLegacyComparisonFields,
+  withLegacyResultFields,
 } from "../compat/api/index.ts";
 import type { Model } from "../model/model.ts";
 import { type Conclusion, conclusionsOfRuns } from "../report/views/compare/conclusion.ts";
-import type { Method } from "../runner/method.ts";
+import type { SamplingMethod } from "../runner/method.ts";
 import type { RunnerOptions } from "../runner/options.ts";
 import type { Progress } from "../runner/pool/progress.ts";
 import { DEFAULT_PRECISION_GOAL, type PrecisionGoal } from "../runner/precision.ts";
@@ -22,14 +22,14 @@ import {
   checkOptionNames,
   checkPositiveInteger,
   checkScenario,
-  commonOptions,
+  resolveCommonOptions,
 } from "./options.ts";
 import type { LoadedScenario } from "./scenario.ts";
 
 /** The options of `run` and `compare`. */
 export interface RunOptions {
   /** "forced" (the default) uses importance sampling of rare failures; "plain" uses plain Monte Carlo. */
-  readonly method?: Method;
+  readonly method?: SamplingMethod;
   /**
    * The number of replications. By default, the run continues until it reaches a work limit, or until the
    * downtime and the chance of data loss are estimated to within ±5 % for each service with an SLO (or for
@@ -84,7 +84,7 @@ export async function run(scenario: LoadedScenario, options: RunOptions = {}): P
   checkScenario(scenario);
   const { scenario: source, model } = scenario.compiled();
   const { result } = await executeRun(source, model, runnerOptions(options, [model]));
-  return compatibleResult(result, model);
+  return withLegacyResultFields(result, model);
 }
 
 /**
@@ -100,12 +100,12 @@ export async function compare(
   checkVariants(variants);
   const compiled = variants.map((variant) => variant.compiled());
   const models = compiled.map(({ model }) => model);
-  const { runs, differences, interrupted, omittedInputs } = await compareExperiment(
+  const { runs, differences, interrupted, omittedInputs } = await runVariantComparison(
     compiled,
     runnerOptions(options, models),
   );
   return {
-    ...compatibleComparison(runs, differences, models),
+    ...withLegacyComparisonFields(runs, differences, models),
     conclusions: conclusionsOfRuns(runs, differences),
     warnings: studyWarnings(runs, omittedInputs),
     interrupted,
@@ -141,7 +141,7 @@ export function checkUniqueNames(scenarios: readonly LoadedScenario[], keyOf = (
 export function runnerOptions(options: RunOptions, models: readonly Model[]): RunnerOptions {
   checkNames(options);
   const precision = precisionGoalOf(options);
-  const common = commonOptions(options);
+  const common = resolveCommonOptions(options);
   const defaults = legacyDefaults(models);
   const {
     replications = defaults.replications,

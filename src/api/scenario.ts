@@ -1,8 +1,8 @@
 /** The functions of the public API that load and modify scenarios. */
 import { DEFAULT_REPLICATIONS } from "../compat/api/index.ts";
 import type { Model } from "../model/model.ts";
-import { type RunScenario, runScenario } from "../runner/stored/scenario.ts";
-import { compile, parseScenario as parse, type Resolved } from "../scenario/index.ts";
+import { describeScenarioForRun, type RunScenario } from "../runner/stored/scenario.ts";
+import { compile, parseScenario as parse, type ResolvedScenario } from "../scenario/index.ts";
 import { scenarioText } from "../scenario/input-files.ts";
 
 /** A scenario value as in YAML, such as `16`, `"4h"` or `{mtbf: "1y", mttr: "4h"}`. Null removes a key. */
@@ -21,7 +21,7 @@ export type Changes = Readonly<Record<string, ScenarioValue>>;
 export class LoadedScenario {
   readonly #fileName: string;
   readonly #changes: Changes;
-  readonly #resolved: Resolved;
+  readonly #resolved: ResolvedScenario;
   readonly #model: Model;
 
   /** Do not call this constructor directly. Use `loadScenario` or `parseScenario`. */
@@ -84,9 +84,9 @@ export class LoadedScenario {
   }
 
   /** Returns the compiled model. For use by `run`, `compare` and `advise` only. */
-  compiled(): { readonly scenario: RunScenario; readonly model: Model; readonly resolved: Resolved } {
+  compiled(): { readonly scenario: RunScenario; readonly model: Model; readonly resolved: ResolvedScenario } {
     return {
-      scenario: runScenario(this.#resolved, this.#model),
+      scenario: describeScenarioForRun(this.#resolved, this.#model),
       model: this.#model,
       resolved: this.#resolved,
     };

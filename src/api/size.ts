@@ -1,11 +1,11 @@
 /** The `size` function of the public API. */
 
-import { type SizeInputs, sizeQuestion } from "../analysis/size/question.ts";
+import { prepareSizing, type SizeInputs } from "../analysis/size/question.ts";
 import { sizePlatforms } from "../analysis/size/size.ts";
 import type { Sizing } from "../analysis/size/sizing.ts";
-import { PRODUCTION } from "../catalog/production.ts";
+import { PRODUCTION_SETUPS } from "../catalog/production.ts";
 import type { AdviseOptions } from "./advise.ts";
-import { checkOptionNames, checkScenario, commonOptions } from "./options.ts";
+import { checkOptionNames, checkScenario, resolveCommonOptions } from "./options.ts";
 import type { LoadedScenario } from "./scenario.ts";
 
 /** The options of `size`. By default, it sizes the current platform with the current hosts. */
@@ -36,12 +36,12 @@ export async function size(scenario: LoadedScenario, options: SizeOptions = {}):
   checkOptionNames(options, OPTIONS);
   const { platforms, growth = 0, host = {}, vcpuRatio = 1, headroom = 0, storage = "keep" } = options;
   checkOptionNames(host, ["cpu", "memory", "disk"]);
-  const isKnown = (name: string): boolean => Object.hasOwn(PRODUCTION, name);
+  const isKnown = (name: string): boolean => Object.hasOwn(PRODUCTION_SETUPS, name);
   if (
     platforms !== undefined &&
     !(Array.isArray(platforms) && platforms.length > 0 && platforms.every(isKnown))
   )
-    throw new RangeError(`platforms must list some of ${Object.keys(PRODUCTION).join(", ")}`);
+    throw new RangeError(`platforms must list some of ${Object.keys(PRODUCTION_SETUPS).join(", ")}`);
   if (!(growth >= 0 && growth <= 10))
     throw new RangeError("growth must be from 0 to 10, such as 0.2 for 20 %");
   if (!(vcpuRatio >= 0.1 && vcpuRatio <= 100)) throw new RangeError("vcpuRatio must be from 0.1 to 100");
@@ -49,5 +49,8 @@ export async function size(scenario: LoadedScenario, options: SizeOptions = {}):
     throw new RangeError("headroom must be from 0 to 0.9, such as 0.2 for 20 %");
   if (storage !== "keep" && storage !== "own") throw new RangeError('storage must be "keep" or "own"');
   const { resolved, model } = scenario.compiled();
-  return sizePlatforms(sizeQuestion(resolved, model, options), { ...options, ...commonOptions(options) });
+  return sizePlatforms(prepareSizing(resolved, model, options), {
+    ...options,
+    ...resolveCommonOptions(options),
+  });
 }

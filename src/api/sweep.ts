@@ -15,7 +15,7 @@ import {
   checkOptionNames,
   checkPositiveInteger,
   checkScenario,
-  commonOptions,
+  resolveCommonOptions,
 } from "./options.ts";
 import { precisionGoalOf, type RunOptions } from "./run.ts";
 import type { LoadedScenario, ScenarioValue } from "./scenario.ts";
@@ -87,7 +87,7 @@ export async function sweep(
   checkOptions(options, all.length);
   const compiled = all.map((scenario) => scenario.compiled());
   const models = compiled.map(({ model }) => model);
-  const common = commonOptions(options);
+  const common = resolveCommonOptions(options);
   const precision = precisionGoalOf(options);
   const { set = {}, designs, indifference, signal, onProgress } = options;
   const select = options.select ? { indifference } : undefined;

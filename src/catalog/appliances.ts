@@ -15,7 +15,7 @@ const NAME = new RegExp(`(^|[^a-z])(${PRODUCT})([^a-z.]|${ROLE})*((?<![a-z])[a-z
 const MESH_ROLE = /-(IX|NE|WO|SGW|SDR)-[IR]\d+$/i;
 
 /** The tag and the patterns by which an import recognizes a VMware appliance. */
-export const APPLIANCE = {
+export const VMWARE_APPLIANCE_MARKERS = {
   tag: "vmware-appliance",
   /** Matches names that indicate an appliance only if the guest's operating system also matches `system`. */
   possibleName: /(^|[^a-z])(srm|vr|hcx|vcenter|vcsa|vrops|vrli)([^a-z]|$)/i,
@@ -34,13 +34,13 @@ interface NamedVm {
  * Returns a predicate that tells whether a given VM among `vms` is a VMware appliance. In case of doubt, a VM
  * counts as an ordinary VM, so that a design keeps capacity for it.
  */
-export function applianceTest(vms: readonly NamedVm[]): (vm: NamedVm) => boolean {
+export function vmwareAppliancePredicate(vms: readonly NamedVm[]): (vm: NamedVm) => boolean {
   const meshOf = ({ name }: NamedVm): string => name.replace(MESH_ROLE, "");
   const meshes = new Set(
     vms.filter(({ name }) => MESH_ROLE.exec(name)?.[1].toUpperCase() === "IX").map(meshOf),
   );
   return (vm) =>
-    vm.tags?.includes(APPLIANCE.tag) ||
+    vm.tags?.includes(VMWARE_APPLIANCE_MARKERS.tag) ||
     NAME.test(vm.name) ||
     (MESH_ROLE.test(vm.name) && meshes.has(meshOf(vm)));
 }

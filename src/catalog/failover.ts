@@ -2,7 +2,7 @@
  * The default settings for failover from a primary to its standbys, for data replication, and for backups.
  */
 
-import type { FailoverManager, ManagerPolicy } from "../model/service-data.ts";
+import type { FailoverManager, FailoverManagerPolicy } from "../model/service-data.ts";
 import { BACKUP_RESTORE_TIME } from "./platforms/server.ts";
 import { TIME_GUESSED } from "./plausible-ranges.ts";
 import { assumed, type DefaultTree, sourced } from "./sourced-default.ts";
@@ -33,7 +33,7 @@ export const AUTOMATIC_FAILOVER: DefaultTree = {
 };
 
 /** The defaults of each failover manager, where they differ from the generic `AUTOMATIC_FAILOVER`. */
-export const MANAGERS: Readonly<Record<FailoverManager, DefaultTree>> = {
+export const FAILOVER_MANAGER_DEFAULTS: Readonly<Record<FailoverManager, DefaultTree>> = {
   generic: {},
   patroni: {
     takes: sourced("20s..30s", `${PATRONI}: the lock is renewed every 10 s (loop_wait) and lasts 30 s (ttl)`),
@@ -59,7 +59,7 @@ export const MANAGERS: Readonly<Record<FailoverManager, DefaultTree>> = {
  * How each failover manager behaves. The sources are patroni/ha.py, and failover.md and instance_manager.md
  * in the manual of CloudNativePG 1.27.
  */
-export const MANAGER_POLICIES: Readonly<Record<FailoverManager, ManagerPolicy>> = {
+export const FAILOVER_MANAGER_POLICIES: Readonly<Record<FailoverManager, FailoverManagerPolicy>> = {
   generic: {},
   patroni: { needsStore: true, keepsTrying: true },
   "cloudnative-pg": { needsStore: true, isOperator: true, stopsOnlyIfIsolated: true, acceptsLoss: true },
@@ -74,9 +74,12 @@ export const MANUAL_FAILOVER: DefaultTree = {
 };
 
 /** The default for data replication from a primary to its standbys, which is asynchronous. */
-export const REPLICATION = assumed({ lag: "1s" }, "PostgreSQL and MySQL replicate asynchronously by default");
+export const DATA_REPLICATION_DEFAULT = assumed(
+  { lag: "1s" },
+  "PostgreSQL and MySQL replicate asynchronously by default",
+);
 
-export const BACKUP: DefaultTree = {
+export const BACKUP_DEFAULTS: DefaultTree = {
   every: assumed("1d", "one backup every night"),
   restore: BACKUP_RESTORE_TIME,
 };

@@ -48,4 +48,4 @@ export const TIME_GUESSED: PlausibleRange = {
  * times of a site. Across eleven production systems, the observed factors are about 13 for rates and 10 for
  * times, partly because their operators record different things.
  */
-export const SITE_FACTORS = { rates: 10, times: 5 };
+export const SITE_WIDE_ERROR_FACTORS = { rates: 10, times: 5 };

@@ -76,7 +76,7 @@ const KUBEVIRT: ProductionSetup = {
 };
 
 /** The production setup that `size` assumes for each platform, keyed by the platform's name. */
-export const PRODUCTION: Readonly<Record<string, ProductionSetup>> = {
+export const PRODUCTION_SETUPS: Readonly<Record<string, ProductionSetup>> = {
   vsphere: {
     title: "vSphere",
     recovery: "ha",

@@ -7,7 +7,7 @@ import { RATE_GUESSED, TIME_GUESSED } from "./plausible-ranges.ts";
 import { assumed, type DefaultTree, sourced } from "./sourced-default.ts";
 
 /** The name of the default failure mode of a component that does not start when power returns. */
-export const NO_START = "no-start";
+export const NO_START_MODE_NAME = "no-start";
 
 /**
  * The value of a failure mode's `when` key that triggers it when a service starts after all its machines were

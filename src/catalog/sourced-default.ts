@@ -45,7 +45,7 @@ export function assumed(value: DefaultValue, source: string, range?: PlausibleRa
 }
 
 /** Describes a plausible range in a sentence without its final period. */
-export function rangeText({ errorFactor, reason }: PlausibleRange): string {
+export function plausibleRangeText({ errorFactor, reason }: PlausibleRange): string {
   return `Plausible range: a factor of ${errorFactor} either way; ${reason}`;
 }
 

@@ -4,10 +4,10 @@
  */
 
 import type { Command } from "commander";
-import type { Resolved } from "../scenario/load/load.ts";
+import type { ResolvedScenario } from "../scenario/load/load.ts";
 import type { RealNames } from "../scenario/real-names.ts";
 import { readScenarios } from "./input/scenarios.ts";
-import { setOption, settingsOf, warnOfMisspelledSettings } from "./options/scenario.ts";
+import { createSetOption, parseSetOverrides, warnOfMisspelledSettings } from "./options/scenario.ts";
 import { type SearchArguments, withSearchOptions } from "./options/search.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
 import { searchAndReport } from "./running/search.ts";
@@ -17,7 +17,7 @@ export function register(program: Command): void {
     .command("advise")
     .description("find the changes that save most downtime, and the cheapest way to meet an SLO")
     .argument("<file>", "scenario file")
-    .addOption(setOption());
+    .addOption(createSetOption());
   withSearchOptions(command, "advice", "each change's patch, commands and side effects")
     .addHelpText("after", HELP)
     .action(advise);
@@ -37,7 +37,7 @@ async function advise(
   const { variant, seed } = options;
   const [{ model, resolved }] = await readScenarios(
     [file],
-    await settingsOf(options),
+    await parseSetOverrides(options),
     { variant },
     options.set,
   );
@@ -54,14 +54,14 @@ async function advise(
  * scenario has been found eligible for advice.
  */
 export async function adviseAndReport(
-  resolved: Resolved,
+  resolved: ResolvedScenario,
   folder: () => string,
   options: SearchArguments,
   realNames?: RealNames,
 ): Promise<void> {
-  const { advisableDesign, adviseOn } = await import("../analysis/advise/advise.ts");
+  const { baselineDesignForAdvice, adviseOn } = await import("../analysis/advise/advise.ts");
   const { adviceOutput } = await import("../report/views/advise/output.ts");
-  const baseline = advisableDesign(resolved, realNames);
+  const baseline = baselineDesignForAdvice(resolved, realNames);
   return searchAndReport(
     folder(),
     options,

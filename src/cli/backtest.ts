@@ -10,17 +10,17 @@ import { readScenarios } from "./input/scenarios.ts";
 import {
   addCoverageOptions,
   addLogOptions,
-  type CoverageArguments,
   type LogArguments,
+  type LogCoverageArguments,
   logOptionsOf,
   periodOf,
 } from "./options/log.ts";
-import { OBJECTIVE_MISSED } from "./options/run.ts";
+import { EXIT_OBJECTIVE_MISSED } from "./options/run.ts";
 import { parseBacktestReplications, parseSeed, parseWorkers } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { withProgress } from "./running/progress.ts";
 
-interface BacktestArguments extends LogArguments, CoverageArguments {
+interface BacktestArguments extends LogArguments, LogCoverageArguments {
   readonly cause?: string;
   readonly planned?: boolean;
   readonly variant?: string;
@@ -95,7 +95,7 @@ async function run(file: string, logFile: string, options: BacktestArguments): P
       onProgress,
     }),
   );
-  if (result.isAlarm) process.exitCode = OBJECTIVE_MISSED;
+  if (result.isAlarm) process.exitCode = EXIT_OBJECTIVE_MISSED;
   const { diagnosticsField } = await import("../warnings/warning.ts");
   const { withImportGaps } = await import("../report/views/import-gaps.ts");
   const gaps = scenario.gaps?.();

@@ -11,16 +11,16 @@ import { parseLogFile } from "./input/log.ts";
 import {
   addCoverageOptions,
   addLogOptions,
-  type CoverageArguments,
   type LogArguments,
+  type LogCoverageArguments,
   logOptionsOf,
   periodOf,
 } from "./options/log.ts";
 import { parseSeed, parseWorkers } from "./options/values.ts";
 import { withProgress } from "./running/progress.ts";
-import { writeNamedFile } from "./running/write-file.ts";
+import { writeOutputFile } from "./running/write-file.ts";
 
-interface CalibrateArguments extends LogArguments, CoverageArguments {
+interface CalibrateArguments extends LogArguments, LogCoverageArguments {
   readonly planned?: boolean;
   readonly allowFolder?: readonly string[];
   readonly out?: string;
@@ -102,7 +102,7 @@ async function run(file: string, logFile: string, options: CalibrateArguments): 
       onProgress,
     }),
   );
-  writeNamedFile(out, calibratedScenario(original, result), force);
+  writeOutputFile(out, calibratedScenario(original, result), force);
   const { manifestHead } = await import("../metrics/estimates/manifest.ts");
   const { diagnosticsField } = await import("../warnings/warning.ts");
   const { withImportGaps } = await import("../report/views/import-gaps.ts");

@@ -9,16 +9,16 @@ import { UsageError } from "../usage-error.ts";
 import type { GateArguments } from "./gate.ts";
 import { checkSameCosts } from "./input/same-costs.ts";
 import {
-  checkNames,
-  type ReadScenario,
+  type CompiledInputScenario,
+  checkUniqueScenarioNames,
   readScenarios,
   type VariantSelection,
   withMetricsOnly,
 } from "./input/scenarios.ts";
 import {
   checkRunOptions,
+  EXIT_OBJECTIVE_MISSED,
   missesObjective,
-  OBJECTIVE_MISSED,
   overridesOf,
   type RunArguments,
   runOptionsOf,
@@ -27,7 +27,7 @@ import {
 import { parseDuration } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
-import { onInterrupt, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
+import { installInterruptHandlers, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
 import { writeHtmlReports } from "./running/pages.ts";
 import { printNote } from "./running/print-error.ts";
 import { withProgress } from "./running/progress.ts";
@@ -80,7 +80,7 @@ check of --against fails, 130 interrupted.`;
 async function compare(files: string[], options: GateArguments): Promise<void> {
   if (options.against !== undefined) {
     if (files.length > 1) throw new UsageError("--against takes a single file; check each by itself");
-    return (await import("./gate.ts")).gate(files[0], options.against, options);
+    return (await import("./gate.ts")).compareAgainstRevision(files[0], options.against, options);
   }
   const { tolerate, renamed, acceptUnmatched, acceptDataLoss } = options;
   const ofGate = {
@@ -99,14 +99,14 @@ async function compare(files: string[], options: GateArguments): Promise<void> {
 
 /** Simulates and compares the variants, prints the result and sets the exit code. */
 export async function compareAndReport(
-  variants: readonly ReadScenario[],
+  variants: readonly CompiledInputScenario[],
   folder: string,
   options: RunArguments,
 ): Promise<void> {
-  const interrupt = onInterrupt(options);
-  const { compareExperiment, hasResults } = await import("../analysis/compare/compare.ts");
+  const interrupt = installInterruptHandlers(options);
+  const { runVariantComparison, hasResults } = await import("../analysis/compare/compare.ts");
   const outcome = await withProgress(options.quiet, (show) =>
-    compareExperiment(variants, {
+    runVariantComparison(variants, {
       ...runOptionsOf(
         options,
         variants.map(({ model }) => model),
@@ -129,11 +129,14 @@ export async function compareAndReport(
   // The exit code reports a missed SLO only if every variant misses one, because any variant that meets them
   // is a usable design.
   const isMissed = outcome.runs.every((result) => missesObjective(result, options));
-  process.exitCode = interrupt.exitCode ?? (isMissed ? OBJECTIVE_MISSED : 0);
+  process.exitCode = interrupt.exitCode ?? (isMissed ? EXIT_OBJECTIVE_MISSED : 0);
 }
 
 /** Reads the scenarios to compare: one from each of several files, or the variants of a single file. */
-async function readVariants(files: readonly string[], options: RunArguments): Promise<ReadScenario[]> {
+async function readVariants(
+  files: readonly string[],
+  options: RunArguments,
+): Promise<CompiledInputScenario[]> {
   const { variant } = options;
   const read = (choice: VariantSelection) => readScenarios(files, overridesOf(options), choice);
   if (variant !== undefined && files.length > 1)
@@ -145,14 +148,14 @@ async function readVariants(files: readonly string[], options: RunArguments): Pr
       `${files[0]} has no variants to compare; pass a second scenario file, or add variants to this one:\nvariants:\n  larger:\n    clusters.prod.hosts.esx.count: 16`,
     );
   }
-  checkNames(variants);
+  checkUniqueScenarioNames(variants);
   checkSameCosts(variants);
   checkSharedServices(variants);
   return variants.map((each) => withMetricsOnly(each, options.metricsOnly));
 }
 
 /** Throws a UsageError unless two variants share a service name, because services are matched by name. */
-function checkSharedServices(variants: readonly ReadScenario[]): void {
+function checkSharedServices(variants: readonly CompiledInputScenario[]): void {
   const names = variants.flatMap(({ model }) => model.services.map(({ name }) => name));
   if (names.some((name, i) => names.indexOf(name) < i)) return;
   const lists = variants.map(({ label, model }) => {
@@ -168,7 +171,7 @@ function checkSharedServices(variants: readonly ReadScenario[]): void {
  * Returns the default results folder, named after the compared scenarios or the file that defines them all.
  */
 function defaultFolder(
-  variants: readonly ReadScenario[],
+  variants: readonly CompiledInputScenario[],
   files: readonly string[],
   { seed, variant }: RunArguments,
 ): string {
@@ -191,13 +194,13 @@ async function formatOutcome(
   const { interruptedRunDocument } = await import("../report/views/interrupted-run.ts");
   if (!hasResults(outcome)) return render(interruptedRunDocument("Comparison", folder), options);
   const { severalRunsOutput } = await import("../report/views/compare/output.ts");
-  const { headline } = await import("../report/views/compare/headline.ts");
+  const { comparisonHeadline } = await import("../report/views/compare/headline.ts");
   const { runs, differences, notRun, replaced } = outcome;
   const finished = runs.map((result) => ({
     result,
     replaced,
     folder: join(folder, variantFolder(result.run.scenario.name)),
   }));
-  const several = { title: headline(outcome), finished, differences, notRun, folder };
+  const several = { title: comparisonHeadline(outcome), finished, differences, notRun, folder };
   return render(severalRunsOutput(several, options.report ? [] : [`Results: ${folder}`], options), options);
 }

@@ -1,15 +1,17 @@
 /** `quorate completion`: prints a shell script for tab completion of commands, options, files and names. */
 import { Argument, type Command } from "commander";
-import { SCRIPTS } from "./completion/scripts.ts";
+import { COMPLETION_SCRIPTS } from "./completion/scripts.ts";
 
 export function register(program: Command): void {
   program
     .command("completion")
     .description("print a tab-completion script for bash, zsh or fish")
-    .addArgument(new Argument("<shell>", "shell to print the script for").choices(Object.keys(SCRIPTS)))
+    .addArgument(
+      new Argument("<shell>", "shell to print the script for").choices(Object.keys(COMPLETION_SCRIPTS)),
+    )
     .addHelpText("after", HELP)
-    .action((shell: keyof typeof SCRIPTS) => {
-      process.stdout.write(SCRIPTS[shell]);
+    .action((shell: keyof typeof COMPLETION_SCRIPTS) => {
+      process.stdout.write(COMPLETION_SCRIPTS[shell]);
     });
   program
     .command("complete", { hidden: true })

@@ -11,10 +11,16 @@ import { formatCount } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
 import { readScenarios } from "./input/scenarios.ts";
-import { parseDayTime, parseDuration, parseSeed, parseSetSize, parseWorkers } from "./options/values.ts";
+import {
+  parseDuration,
+  parseFailureSetSize,
+  parseSeed,
+  parseSimulatedTime,
+  parseWorkers,
+} from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
-import { onInterrupt } from "./running/interrupt.ts";
+import { installInterruptHandlers } from "./running/interrupt.ts";
 import { withProgress } from "./running/progress.ts";
 
 const HOUR = 3600;
@@ -41,7 +47,12 @@ export function register(program: Command): void {
     .description("find single points of failure and minimal cut sets (N-1, N-2 analysis)")
     .argument("<file>", "scenario file")
     .option(...VARIANT_OPTION)
-    .option("--size <number>", "maximum number of failures in a set: 1 (N-1), 2 (N-2) or 3", parseSetSize, 2)
+    .option(
+      "--size <number>",
+      "maximum number of failures in a set: 1 (N-1), 2 (N-2) or 3",
+      parseFailureSetSize,
+      2,
+    )
     .addOption(
       new Option("--of <kinds>", "comma-separated kinds of components to fail: hosts, domains, instances")
         .argParser(parseKinds)
@@ -52,7 +63,7 @@ export function register(program: Command): void {
     )
     .addOption(
       new Option("--at <duration>", "simulated time of the first failure")
-        .argParser(parseDayTime)
+        .argParser(parseSimulatedTime)
         .default(HOUR, "1h"),
     )
     .option(
@@ -88,7 +99,9 @@ witness or array is lost. Its losses are spread over a week, unless you specify
 async function contingency(file: string, options: ContingencyArguments, command: Command): Promise<void> {
   const [{ model, scenario }] = await readScenarios([file], {}, { variant: options.variant });
   const { contingencyModel } = await import("../model/injection/contingency.ts");
-  const { runContingency, SETS_MAX, setsToTry } = await import("../analysis/contingency/contingency.ts");
+  const { runContingency, FAILURE_SETS_MAX, totalFailureSetCount } = await import(
+    "../analysis/contingency/contingency.ts"
+  );
   const times = { at: options.at, apart: options.sequential ?? 0, duration: options.for };
   const { candidates } = contingencyModel(model, options.of, times, options.size);
   if (model.services.length === 0)
@@ -102,15 +115,15 @@ async function contingency(file: string, options: ContingencyArguments, command:
     throw new UsageError(
       "--sequential requires sets of two or more components; specify --size 2 or 3, or omit --sequential",
     );
-  const sets = setsToTry(candidates.length, size, times.apart);
-  if (sets > SETS_MAX) {
+  const sets = totalFailureSetCount(candidates.length, size, times.apart);
+  if (sets > FAILURE_SETS_MAX) {
     throw new UsageError(
-      `${formatCount(candidates.length)} components form ${formatCount(sets)} sets, but the limit is ${formatCount(SETS_MAX)}; reduce --size, or select fewer kinds of components with --of`,
+      `${formatCount(candidates.length)} components form ${formatCount(sets)} sets, but the limit is ${formatCount(FAILURE_SETS_MAX)}; reduce --size, or select fewer kinds of components with --of`,
     );
   }
   const folder =
     options.out ?? claimDefaultFolder(`${model.name}-contingency`, [file], options.variant, [model]);
-  const interrupt = onInterrupt();
+  const interrupt = installInterruptHandlers();
   const outcome = await withProgress(options.quiet, (show) =>
     runContingency(scenario, model, {
       ...times,

@@ -9,9 +9,9 @@ export function register(program: Command): void {
     .action(async (file: string) => {
       const { convert } = await import("../compat/scenario/convert.ts");
       const { converterFunctionsFor } = await import("./input/language.ts");
-      const { parseRaw } = await import("../scenario/index.ts");
+      const { parseYamlMap } = await import("../scenario/index.ts");
       const { scenarioText } = await import("../scenario/input-files.ts");
       const text = scenarioText(file);
-      process.stdout.write(convert(text, parseRaw(text, file).data, converterFunctionsFor(file)));
+      process.stdout.write(convert(text, parseYamlMap(text, file).data, converterFunctionsFor(file)));
     });
 }

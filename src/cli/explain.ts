@@ -3,9 +3,9 @@ import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import {
+  createSetOption,
+  parseSetOverrides,
   refuseMultiValueSettings,
-  setOption,
-  settingsOf,
   warnOfMisspelledSettings,
 } from "./options/scenario.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
@@ -22,7 +22,7 @@ export function register(program: Command): void {
     .description("print every value of a scenario, including defaults, with its origin and source")
     .argument("<file>", "scenario file")
     .option(...VARIANT_OPTION)
-    .addOption(setOption())
+    .addOption(createSetOption())
     .option("--json", "print JSON")
     .addHelpText("after", HELP)
     .action(explain);
@@ -45,7 +45,7 @@ async function explain(file: string, { json = false, variant, set }: ExplainArgu
   const { parseVariant } = await import("../scenario/load/single-variant.ts");
   const { explainView } = await import("../report/views/explain.ts");
   const { renderBlocks } = await import("../report/document/terminal.ts");
-  const resolved = await settingsOf({ set })
+  const resolved = await parseSetOverrides({ set })
     .then((settings) => parseVariant(scenarioText(file), file, variant, settings))
     .catch(async (error: unknown) => {
       if (error instanceof ScenarioError) await refuseMultiValueSettings(set, error.problems);

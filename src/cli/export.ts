@@ -12,7 +12,7 @@ import { RUN_FILE } from "../storage/run-folder.ts";
 import { formatCount } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
 import { checkedBatchMemberFolders } from "./batch/stored.ts";
-import { onInterrupt } from "./running/interrupt.ts";
+import { installInterruptHandlers } from "./running/interrupt.ts";
 import { printNote } from "./running/print-error.ts";
 
 interface ExportArguments {
@@ -48,14 +48,14 @@ folder deletes the exports in the default output folder. For format details and
 for reading the Arrow tables directly, see docs/guides/analyze.md.`;
 
 async function exportRun(run: string, options: ExportArguments): Promise<void> {
-  const { tablesOfRun } = await import("../storage/export/tables-of-run.ts");
-  const listed = tablesOfRun(run, options.tables);
+  const { tablesInResultsFolder } = await import("../storage/export/tables-of-run.ts");
+  const listed = tablesInResultsFolder(run, options.tables);
   await checkedBatchMemberFolders(run);
   const folder = options.out ?? defaultFolder(run, options.format);
   const tables = withoutDesignInput(listed, folder, options.format);
-  const { checkNoLink, exportTables } = await import("../storage/export/export-tables.ts");
-  if (options.out === undefined) checkNoLink(folder);
-  const interrupt = onInterrupt({}, () => {});
+  const { checkFolderIsNotLink, exportTables } = await import("../storage/export/export-tables.ts");
+  if (options.out === undefined) checkFolderIsNotLink(folder);
+  const interrupt = installInterruptHandlers({}, () => {});
   const progress = options.quiet ? undefined : progressLine();
   try {
     const { signal } = interrupt;

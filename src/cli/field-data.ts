@@ -1,9 +1,9 @@
 /** `quorate field-data`: lists the built-in failure data sets, or prints one. */
 import type { Command } from "commander";
-import { legacyJson } from "../compat/cli/index.ts";
+import { loadLegacyJsonModule } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
-import { namedEntry } from "./input/named-entry.ts";
+import { requireEntryByName } from "./input/named-entry.ts";
 
 export function register(program: Command): void {
   program
@@ -23,12 +23,12 @@ With "from", you can also add failures or override individual values:
 
 async function fieldData(name: string | undefined, { json = false }: { json?: boolean }): Promise<void> {
   const { FIELD_DATA } = await import("../catalog/field-data/index.ts");
-  const dataSet = name === undefined ? undefined : namedEntry("data set", name, FIELD_DATA);
+  const dataSet = name === undefined ? undefined : requireEntryByName("data set", name, FIELD_DATA);
   if (json) {
-    const { withLevelNames, withLegacyLevels } = await legacyJson();
+    const { withLegacyLevelNames, withLegacyLevels } = await loadLegacyJsonModule();
     const list = FIELD_DATA.map(({ name, title, kinds }) => ({ name, title, kinds: Object.keys(kinds) }));
     const fields =
-      dataSet === undefined ? { fieldData: list.map(withLevelNames) } : withLegacyLevels(dataSet);
+      dataSet === undefined ? { fieldData: list.map(withLegacyLevelNames) } : withLegacyLevels(dataSet);
     process.stdout.write(jsonText({ version: 1, ...fields }));
     return;
   }

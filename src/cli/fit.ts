@@ -2,7 +2,7 @@
 import { type Command, Option } from "commander";
 import type { SpecifiedColumns } from "../analysis/fit/columns.ts";
 import type { FitInput } from "../analysis/fit/observed.ts";
-import { legacyFitJson } from "../compat/cli/index.ts";
+import { loadLegacyFitJsonModule } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import { formatCount } from "../text/format/format.ts";
@@ -10,8 +10,8 @@ import { UsageError } from "../usage-error.ts";
 import { parseLogFile } from "./input/log.ts";
 import { readScenarios } from "./input/scenarios.ts";
 import { addLogOptions, type LogArguments, logOptionsOf, periodOf } from "./options/log.ts";
-import { parsePercentage, parsePopulation, parseSeed, parseSimulations } from "./options/values.ts";
-import { writeNamedFile } from "./running/write-file.ts";
+import { parseBootstrapSampleCount, parsePercentage, parsePopulation, parseSeed } from "./options/values.ts";
+import { writeOutputFile } from "./running/write-file.ts";
 
 interface FitArguments extends SpecifiedColumns, LogArguments {
   readonly scenario?: string;
@@ -53,7 +53,7 @@ export function register(program: Command): void {
     .option(
       "--simulations <number>",
       "bootstrap samples per goodness-of-fit test (default: 999)",
-      parseSimulations,
+      parseBootstrapSampleCount,
     )
     .option("--fragment <file>", "write the fitted distributions to a file as a scenario snippet")
     .option("--json", "print the result as one JSON object")
@@ -79,14 +79,14 @@ async function fit(file: string, options: FitArguments): Promise<void> {
       `${file} has no durations to fit in the observation period; check --from and --until`,
     );
   if (fragment !== undefined) {
-    const { fragmentLines } = await import("../analysis/fit/fragment.ts");
+    const { failureModeYamlLines } = await import("../analysis/fit/fragment.ts");
     const head = `# Fitted by quorate fit to ${file}: ${reading.summary}.`;
-    writeNamedFile(fragment, `${[head, ...fragmentLines(analyses)].join("\n")}\n`);
+    writeOutputFile(fragment, `${[head, ...failureModeYamlLines(analyses)].join("\n")}\n`);
   }
   if (options.json) {
     const { fitJson } = await import("../report/json/fit.ts");
     const result = fitJson(file, seed, confidence, reading, analyses);
-    const { withLegacyFitFields } = await legacyFitJson();
+    const { withLegacyFitFields } = await loadLegacyFitJsonModule();
     process.stdout.write(jsonText(withLegacyFitFields(result, options)));
     return;
   }
@@ -132,7 +132,7 @@ async function readObservations(file: string, options: FitArguments): Promise<Fi
   if (options.column !== undefined && options.duration !== undefined)
     throw new UsageError("--column and --duration both name the column of durations; use only one of them");
   const { readDurations } = await import("../analysis/fit/durations.ts");
-  const { readOutages } = await import("../analysis/fit/outages.ts");
+  const { fitInputFromOutageLog } = await import("../analysis/fit/outages.ts");
   const { LogError } = await import("../scenario/logs/problems.ts");
   const { isJsonText, readLog } = await import("../scenario/logs/read.ts");
   const { scenario, population, column, duration, censored, count, unit } = options;
@@ -142,7 +142,7 @@ async function readObservations(file: string, options: FitArguments): Promise<Fi
   return parseLogFile(file, (text) => {
     try {
       if (durationOption === undefined)
-        return readOutages(readLog(text, { ...logOptionsOf(options), withoutCauses: true }), fleet);
+        return fitInputFromOutageLog(readLog(text, { ...logOptionsOf(options), withoutCauses: true }), fleet);
     } catch (error) {
       if (!(error instanceof LogError && error.isNoLog) || outageOption !== undefined || isJsonText(text))
         throw error;

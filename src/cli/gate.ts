@@ -15,10 +15,15 @@ import type { GateRequest } from "../runner/checkpoints/request.ts";
 import { version } from "../version.ts";
 import { diagnosticsField } from "../warnings/warning.ts";
 import { scenarioAtRevision } from "./input/revision.ts";
-import { compileForRun, type ReadScenario, readScenarios, withMetricsOnly } from "./input/scenarios.ts";
+import {
+  type CompiledInputScenario,
+  compileForRun,
+  readScenarios,
+  withMetricsOnly,
+} from "./input/scenarios.ts";
 import {
   checkRunOptions,
-  OBJECTIVE_MISSED,
+  EXIT_OBJECTIVE_MISSED,
   overridesOf,
   type RunArguments,
   runOptionsOf,
@@ -45,7 +50,11 @@ export const GATE_TOLERANCE = 60;
  * Compares the scenario in `file` with its version at the Git revision `against`, prints the result and sets
  * the exit code.
  */
-export async function gate(file: string, against: string, options: GateArguments): Promise<void> {
+export async function compareAgainstRevision(
+  file: string,
+  against: string,
+  options: GateArguments,
+): Promise<void> {
   const { variant, tolerate = GATE_TOLERANCE, renamed } = options;
   const [current] = await readScenarios([file], { ...overridesOf(options), name: "after" }, { variant });
   const { old, isAhead } = scenarioAtRevision(against, {
@@ -73,7 +82,7 @@ export async function gate(file: string, against: string, options: GateArguments
  * scenario that is new since the revision, `versions` has only one entry.
  */
 export async function gateAndReport(
-  versions: readonly ReadScenario[],
+  versions: readonly CompiledInputScenario[],
   request: GateRequest,
   folder: string | undefined,
   options: RunArguments,
@@ -120,9 +129,9 @@ export async function gateAndReport(
   );
   if (interrupted) return;
   if (options.report && folder !== undefined && !isSame) await writeHtmlReports([folder], true);
-  process.exitCode = failures.length > 0 ? OBJECTIVE_MISSED : 0;
+  process.exitCode = failures.length > 0 ? EXIT_OBJECTIVE_MISSED : 0;
 }
 
-function contentOf({ resolved: { written, files, scenario } }: ReadScenario): string {
+function contentOf({ resolved: { written, files, scenario } }: CompiledInputScenario): string {
   return JSON.stringify([written, files[scenario.script?.record?.file ?? ""]]);
 }

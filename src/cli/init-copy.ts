@@ -5,16 +5,16 @@ import { packagePath } from "../package-path.ts";
 import { type Blocks, text } from "../report/document/document.ts";
 import { renderBlocks } from "../report/document/terminal.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
-import { createdView, examplesView } from "../report/views/init.ts";
+import { createdScenarioView, examplesView } from "../report/views/init.ts";
 import { SHELL_STREAM_PATH } from "../scenario/load/read-file.ts";
 import { AtomicFile } from "../storage/atomic-file.ts";
 import { withFileErrorContext } from "../storage/results-error.ts";
-import { nearest } from "../text/nearest.ts";
+import { mostSimilarName } from "../text/nearest.ts";
 import { shellWord } from "../text/shell-word.ts";
 import { UsageError } from "../usage-error.ts";
-import { writeNamedFile } from "./running/write-file.ts";
+import { writeOutputFile } from "./running/write-file.ts";
 import { type Example, examples } from "./starters/examples.ts";
-import { SAMPLES, type Sample } from "./starters/samples.ts";
+import { SAMPLES, type SampleName } from "./starters/samples.ts";
 
 const HOW_TO_LIST = "run quorate init --example to list the examples";
 
@@ -43,16 +43,16 @@ export function copyExample(wanted: string, path: string | undefined, force: boo
     process.stdout.write(scenario);
     return;
   }
-  const copies = copyFiles(inputs, dirname(file), force, () => writeNamedFile(file, scenario, force));
+  const copies = copyFiles(inputs, dirname(file), force, () => writeOutputFile(file, scenario, force));
   const commands = ["validate", "run", ...(hasVariants ? ["compare"] : [])];
   const notes = [
     `Created ${file}: ${title}`,
     ...copies.map((copy) => `Copied ${copy}, which the scenario reads.`),
   ];
-  print(createdView(file, notes, commands));
+  print(createdScenarioView(file, notes, commands));
 }
 
-export function copySample(sample: Sample, path: string | undefined, force: boolean): void {
+export function copySample(sample: SampleName, path: string | undefined, force: boolean): void {
   if (path !== undefined) {
     throw new UsageError(
       `--sample always copies into the current folder; remove the argument ${shellWord(path)}`,
@@ -75,7 +75,7 @@ function findExample(wanted: string): Example {
   const example = available.find(({ name }) => name === stem);
   if (example !== undefined) return example;
   const names = available.map(({ name }) => name);
-  const near = nearest(stem, names) ?? names.find((name) => stem !== "" && name.includes(stem));
+  const near = mostSimilarName(stem, names) ?? names.find((name) => stem !== "" && name.includes(stem));
   const advice = near === undefined ? HOW_TO_LIST : `did you mean ${JSON.stringify(near)}?`;
   throw new UsageError(`unknown example ${JSON.stringify(wanted)}; ${advice}`);
 }

@@ -4,19 +4,19 @@ import pc from "picocolors";
 import type { Platform } from "../catalog/platforms/index.ts";
 import { code, text } from "../report/document/document.ts";
 import { renderBlocks } from "../report/document/terminal.ts";
-import { appearanceOf, widthOf } from "../report/terminal/appearance.ts";
-import { createdView } from "../report/views/init.ts";
+import { appearanceOf, terminalWidthOf } from "../report/terminal/appearance.ts";
+import { createdScenarioView } from "../report/views/init.ts";
 import { shellWord } from "../text/shell-word.ts";
 import { UsageError } from "../usage-error.ts";
-import { namedEntry } from "./input/named-entry.ts";
-import { writeNamedFile } from "./running/write-file.ts";
-import { SAMPLES, type Sample } from "./starters/samples.ts";
+import { requireEntryByName } from "./input/named-entry.ts";
+import { writeOutputFile } from "./running/write-file.ts";
+import { SAMPLES, type SampleName } from "./starters/samples.ts";
 
 interface InitArguments {
   readonly platform?: string;
   /** The name of the example to copy, or `true` if `--example` was given without a name. */
   readonly example?: string | true;
-  readonly sample?: Sample;
+  readonly sample?: SampleName;
   readonly force?: boolean;
 }
 
@@ -71,19 +71,19 @@ async function writeStarter(
   // There is no default virtualization platform, because the results depend on the platform more than on
   // anything else.
   if (wanted === undefined) throw new UsageError(await missingPlatformMessage(ALL_PLATFORMS, path));
-  const platform = namedEntry("platform", wanted, ALL_PLATFORMS);
+  const platform = requireEntryByName("platform", wanted, ALL_PLATFORMS);
   const { starterText } = await import("./starters/starter.ts");
   const file = path ?? `${platform.name}.yaml`;
   if (file === STANDARD_OUTPUT) {
     process.stdout.write(starterText(platform, "FILE"));
     return;
   }
-  writeNamedFile(file, starterText(platform, inComment(file)), force);
+  writeOutputFile(file, starterText(platform, inComment(file)), force);
   const notes = [
     `Created ${file}, a starter scenario for the ${platform.name} platform.`,
     "You can run it now, and then edit it to describe your own infrastructure.",
   ];
-  const view = createdView(file, notes, ["validate", "run", "compare"]);
+  const view = createdScenarioView(file, notes, ["validate", "run", "compare"]);
   process.stdout.write(renderBlocks(view, appearanceOf(process.stdout)));
 }
 
@@ -99,7 +99,10 @@ async function missingPlatformMessage(known: readonly Platform[], path: string |
   ];
   // This text becomes an error message. Turn colors off, because `printError` would show the color codes as
   // literal text.
-  return renderBlocks(blocks, { colors: pc.createColors(false), width: widthOf(process.stderr) }).trimEnd();
+  return renderBlocks(blocks, {
+    colors: pc.createColors(false),
+    width: terminalWidthOf(process.stderr),
+  }).trimEnd();
 }
 
 /**

@@ -4,7 +4,7 @@ import { closeSync } from "node:fs";
 import { isatty } from "node:tty";
 import { loadBundle } from "../bundle-loader.ts";
 
-const { INVALID_INPUT, runProgram } = loadBundle("program") as typeof import("./program.ts");
+const { EXIT_INVALID_INPUT, runProgram } = loadBundle("program") as typeof import("./program.ts");
 
 // If the reader of the output goes away, as when `head` exits or the terminal is closed, the command
 // continues and its exit code is unaffected. Any other write error on stdout is reported at exit.
@@ -16,7 +16,7 @@ process.stdout.on("error", ({ code }: NodeJS.ErrnoException) => {
 process.on("exit", () => {
   if (stdoutErrorCode === undefined) return;
   process.stderr.write(`quorate: cannot write to standard output (${stdoutErrorCode})\n`);
-  process.exitCode ||= INVALID_INPUT;
+  process.exitCode ||= EXIT_INVALID_INPUT;
 });
 
 // On exit, close any standard stream whose terminal has disappeared. Otherwise, Node tries to reset that

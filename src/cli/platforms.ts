@@ -1,9 +1,9 @@
 /** `quorate platforms`: lists the platforms, or prints the behavior, options and defaults of one. */
 import type { Command } from "commander";
-import { legacyJson } from "../compat/cli/index.ts";
+import { loadLegacyJsonModule } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
-import { namedEntry } from "./input/named-entry.ts";
+import { requireEntryByName } from "./input/named-entry.ts";
 
 export function register(program: Command): void {
   program
@@ -26,16 +26,18 @@ async function platforms(
   { json, full }: { json?: boolean; full?: boolean },
 ): Promise<void> {
   const { ALL_PLATFORMS } = await import("../catalog/platforms/index.ts");
-  const platform = name === undefined ? undefined : namedEntry("platform", name, ALL_PLATFORMS);
+  const platform = name === undefined ? undefined : requireEntryByName("platform", name, ALL_PLATFORMS);
   if (json) {
-    const { withLegacyRecoveryMethods, withSettings } = await legacyJson();
+    const { withLegacyRecoveryMethods, withLegacyPlatformFields } = await loadLegacyJsonModule();
     const list = ALL_PLATFORMS.map(({ name, title, recovery }) => ({
       name,
       title,
       recovery: Object.keys(recovery),
     }));
     const fields =
-      platform === undefined ? { platforms: list.map(withLegacyRecoveryMethods) } : withSettings(platform);
+      platform === undefined
+        ? { platforms: list.map(withLegacyRecoveryMethods) }
+        : withLegacyPlatformFields(platform);
     process.stdout.write(jsonText({ version: 1, ...fields }));
     return;
   }

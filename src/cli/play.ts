@@ -10,10 +10,10 @@ import { appearanceOf } from "../report/terminal/appearance.ts";
 import { safeFileName } from "../storage/file-name.ts";
 import { version } from "../version.ts";
 import type { PlayStartOptions } from "./input/opening.ts";
-import { parseDayTime, parseIndex, parseSeed } from "./options/values.ts";
+import { parseIndex, parseSeed, parseSimulatedTime } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { makeDefaultFolder } from "./running/default-folder.ts";
-import { writeNamedFile } from "./running/write-file.ts";
+import { writeOutputFile } from "./running/write-file.ts";
 
 export function register(program: Command): void {
   program
@@ -21,7 +21,7 @@ export function register(program: Command): void {
     .description("open an offline playground in the browser to inject failures and edit the scenario")
     .argument("<run|file...>", "scenario files, or results folders of runs")
     .option("-o, --out <file>", "write the playground to this HTML file without opening it")
-    .option("--at <time>", 'open at this simulated time, such as 34d or "day 34 07:12"', parseDayTime)
+    .option("--at <time>", 'open at this simulated time, such as 34d or "day 34 07:12"', parseSimulatedTime)
     .option("-k, --replication <number>", "replication to show, numbered from 0", parseIndex)
     .option("-s, --seed <text>", "random seed for a scenario file (default: 1)", parseSeed)
     .option(...VARIANT_OPTION)
@@ -55,7 +55,7 @@ async function play(paths: string[], options: PlayStartOptions & { readonly out?
     version(),
   );
   const file = options.out ?? inResults(`${safeFileName(model.name)}.html`);
-  writeNamedFile(file, page);
+  writeOutputFile(file, page);
   const warnings = new Set(inputs.flatMap((input) => input.opening.warning ?? []));
   const blocks = [text(...[...warnings].map(warn), importGapsLine(gaps)), playView(file, still, opening.at)];
   process.stdout.write(renderBlocks(blocks, appearanceOf(process.stdout)));

@@ -8,7 +8,7 @@ import { WorkerError } from "../runner/pool/worker-error.ts";
 import { version } from "../version.ts";
 import { addExamples } from "./examples.ts";
 import { addAllowFolder } from "./options/scenario.ts";
-import { guardOutput } from "./running/guard-output.ts";
+import { sanitizeOutputStreams } from "./running/guard-output.ts";
 import { printError } from "./running/print-error.ts";
 
 /** The command modules, grouped under the headings that `--help` shows. */
@@ -47,7 +47,7 @@ const COMMANDS = {
 
 const INTERNAL_ERROR = 1;
 /** The exit code for invalid input or unwritable output. */
-export const INVALID_INPUT = 2;
+export const EXIT_INVALID_INPUT = 2;
 
 const HELP = `
 Exit codes: 0 success, 1 internal error, 2 invalid input or unwritable output,
@@ -75,10 +75,10 @@ async function createProgram(): Promise<Command> {
 
 /** Prints `error` and returns the exit code for it. */
 function reportError(error: unknown): number {
-  if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : INVALID_INPUT;
+  if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : EXIT_INVALID_INPUT;
   if (error instanceof InputError) {
     printError(error);
-    return INVALID_INPUT;
+    return EXIT_INVALID_INPUT;
   }
   const message = error instanceof Error ? error.message : String(error);
   printError({ message: `quorate: ${message}` });
@@ -91,7 +91,7 @@ function reportError(error: unknown): number {
 
 /** Runs the command line and sets the process's exit code. `args` holds the words after the program name. */
 export async function runProgram(args: readonly string[]): Promise<void> {
-  guardOutput(process.stdout, process.stderr);
+  sanitizeOutputStreams(process.stdout, process.stderr);
   try {
     const program = await createProgram();
     await withLegacyCommands(program, () => program.parseAsync(args, { from: "user" }));
@@ -104,7 +104,7 @@ export async function runProgram(args: readonly string[]): Promise<void> {
  * Runs one scenario of a batch in a coordinator thread. Those threads load this bundle as their entry point,
  * because they need most of its code.
  */
-export default async function conductScenario(task: CoordinatorTask): Promise<unknown> {
+export default async function runCoordinatorTask(task: CoordinatorTask): Promise<unknown> {
   const { runInCoordinator } = await import("../analysis/batch/coordinator.ts");
   return runInCoordinator(task, async (folder) => (await import("../report/write.ts")).writeReport(folder));
 }

@@ -14,7 +14,7 @@ import { returnPeriodText } from "../text/format/return-period.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
 import { refuseBatch } from "./batch/stored.ts";
-import { parseDayTime, parseIndex, parseSeed } from "./options/values.ts";
+import { parseIndex, parseSeed, parseSimulatedTime } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { withProgress } from "./running/progress.ts";
 
@@ -57,9 +57,9 @@ export function register(program: Command): void {
     .option(
       "--from <time>",
       'show only events from this time on, such as 34d or "day 34 07:12"',
-      parseDayTime,
+      parseSimulatedTime,
     )
-    .option("--to <time>", "show only events up to this time", parseDayTime)
+    .option("--to <time>", "show only events up to this time", parseSimulatedTime)
     .option("--all", "print one line per event, and include incidents that caused no outage")
     .option("--arrow <file>", "also write the full timeline to this Arrow file")
     .option("--json", "print the result as one JSON object")
@@ -81,12 +81,14 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
   if (options.variant === undefined) await refuseBatch(path);
   checkOptions(options);
   const { replaySource } = await import("../analysis/replay/source.ts");
-  const { JSON_LIMITS, TEXT_LIMITS, select } = await import("../analysis/replay/selection.ts");
+  const { JSON_INCIDENT_LIMITS, TEXT_INCIDENT_LIMITS, selectForReplay } = await import(
+    "../analysis/replay/selection.ts"
+  );
   const { fidelityWarning, matchesStoredOutages } = await import("../analysis/replay/fidelity.ts");
   const source =
     options.design === undefined && storedCommand(path) !== "sweep"
       ? replaySource(path, options.seed, options.variant)
-      : (await import("../analysis/replay/design.ts")).designSource(path, options);
+      : (await import("../analysis/replay/design.ts")).replaySourceOfDesign(path, options);
   const { samplePath, isSubstitute, isNew = false, ...found } = await findTarget(source, options);
   const overview = await simulate(source, samplePath, options.arrow);
   const { run } = source;
@@ -103,8 +105,8 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
     service: options.part === undefined && options.incident === undefined ? service : options.service,
     all: options.all ?? false,
   };
-  const limits = options.json ? JSON_LIMITS : TEXT_LIMITS;
-  const selection = select(source.model, samplePath, overview, query, limits);
+  const limits = options.json ? JSON_INCIDENT_LIMITS : TEXT_INCIDENT_LIMITS;
+  const selection = selectForReplay(source.model, samplePath, overview, query, limits);
   const { diagnosticsField } = await import("../warnings/warning.ts");
   const { importGapsLine } = await import("../report/views/import-gaps.ts");
   const gaps = source.scenario.gaps?.();
@@ -178,8 +180,8 @@ async function findTarget(source: ReplaySource, options: ReplayArguments): Promi
   const { worst, replication = 0, branch } = options;
   if (worst === undefined)
     return { samplePath: await requestedReplication(source, replication, branch), why: [] };
-  const { checkService } = await import("../analysis/replay/selection.ts");
-  checkService(source.model, worst);
+  const { checkServiceExists } = await import("../analysis/replay/selection.ts");
+  checkServiceExists(source.model, worst);
   if (source.design !== undefined) return worstOfDesign(source, worst, options);
   return source.run?.plan === undefined
     ? worstReplication(source, worst, options)
@@ -191,9 +193,9 @@ async function worstOfDesign(
   service: string,
   options: ReplayArguments,
 ): Promise<ReplayTarget> {
-  const { tuneDesign } = await import("../analysis/replay/design.ts");
+  const { tuneSamplingForDesign } = await import("../analysis/replay/design.ts");
   const plan = await withProgress(options.quiet, (show) =>
-    tuneDesign(source, service, defaultWorkers(), (now) => show(now, "")),
+    tuneSamplingForDesign(source, service, defaultWorkers(), (now) => show(now, "")),
   );
   if (plan === undefined) return worstReplication(source, service, options);
   const { model, seed, replications: finished } = source;
@@ -217,8 +219,8 @@ async function requestedReplication(
   const { samplePathOf } = await import("../runner/replay/sample-path.ts");
   const samplePath = samplePathOf(run, replication, branch);
   if (samplePath !== undefined) return samplePath;
-  const { engineNotice } = await import("../storage/provenance.ts");
-  const notice = engineNotice(run.provenance);
+  const { engineMismatchNotice } = await import("../storage/provenance.ts");
+  const notice = engineMismatchNotice(run.provenance);
   throw new UsageError(
     notice === undefined
       ? `replication ${replication} has no branch ${branch}; the column branch of outages.arrow lists the branches that had outages`
@@ -235,13 +237,15 @@ async function worstReplication(
   service: string,
   { quiet }: ReplayArguments,
 ): Promise<ReplayTarget> {
-  const { worstOfModel, worstOfTable } = await import("../runner/replay/worst-replication.ts");
+  const { worstSimulatedReplication, worstStoredReplication } = await import(
+    "../runner/replay/worst-replication.ts"
+  );
   const { replication, downtime, of } =
     run === undefined
       ? await withProgress(quiet, (show) =>
-          worstOfModel(model, seed, replications, service, defaultWorkers(), show),
+          worstSimulatedReplication(model, seed, replications, service, defaultWorkers(), show),
         )
-      : await worstOfTable(run, service);
+      : await worstStoredReplication(run, service);
   if (replication === undefined) throw neverDown(service, of);
   const why = `Of ${formatCount(of)} replications (seed ${seed}), this one has the most downtime for ${service}: ${formatDuration(downtime)}.`;
   return { samplePath: { seed, replication }, why: [why] };

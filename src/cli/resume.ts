@@ -3,20 +3,20 @@ import { join } from "node:path";
 import type { Command } from "commander";
 import type { BatchMember } from "../analysis/batch/members.ts";
 import type { ResumableBatch } from "../analysis/batch/request.ts";
-import type { Request } from "../runner/checkpoints/request.ts";
+import type { StoredRequest } from "../runner/checkpoints/request.ts";
 import { damagedFileError } from "../storage/results-error.ts";
 import { REQUEST_FILE } from "../storage/run-folder.ts";
 import { UsageError } from "../usage-error.ts";
 import { runBatchAndReport } from "./batch/run.ts";
 import { compareAndReport } from "./compare.ts";
-import { checkNames, type ReadScenario } from "./input/scenarios.ts";
+import { type CompiledInputScenario, checkUniqueScenarioNames } from "./input/scenarios.ts";
 import {
   checkRunOptions,
   type ResumableArguments,
   runOptionsOf,
   specifiesRunSize,
+  withExecutionOptions,
   withResumableOptions,
-  withWorkOptions,
 } from "./options/run.ts";
 import type { ResumeArguments } from "./resuming/restore.ts";
 import { runAndReport } from "./run.ts";
@@ -29,7 +29,7 @@ export function register(program: Command): void {
     .command("resume")
     .description("resume an interrupted run, merge its shards, or add replications")
     .argument("<run>", "results folder of a run, batch, comparison, sweep, advice or sizing");
-  withWorkOptions(
+  withExecutionOptions(
     withResumableOptions(command, "total number of replications (default: as originally requested)"),
   )
     .addHelpText("after", HELP)
@@ -55,11 +55,11 @@ async function resume(folder: string, flags: ResumableArguments, command: Comman
   const { resumableBatchIn } = await import("../analysis/batch/request.ts");
   const batch = resumableBatchIn(folder);
   if (batch !== undefined) return resumeBatch(folder, batch, given);
-  const { requestIn } = await import("../runner/checkpoints/request.ts");
-  const { restore } = await import("./resuming/restore.ts");
-  const request = requestIn(folder);
+  const { readRequestInFolder } = await import("../runner/checkpoints/request.ts");
+  const { restoreCommand } = await import("./resuming/restore.ts");
+  const request = readRequestInFolder(folder);
   await noteRecomputation([request]);
-  const { options, parsed, compiled, gate } = restore(folder, request, given);
+  const { options, parsed, compiled, gate } = restoreCommand(folder, request, given);
   if (request.sweep !== undefined) {
     if (given.markdown)
       throw new UsageError(`${folder} contains a sweep, which does not support --markdown; omit the option`);
@@ -78,16 +78,16 @@ async function resume(folder: string, flags: ResumableArguments, command: Comman
     const [{ resolved, model }] = await compiled();
     if (request.size === undefined)
       return (await import("./resuming/advice.ts")).resumeAdvice(folder, request, resolved, options);
-    const { sizeQuestion } = await import("../analysis/size/question.ts");
+    const { prepareSizing } = await import("../analysis/size/question.ts");
     const { priceSheet, ...inputs } = request.size;
     return sizeAndReport(
-      sizeQuestion(resolved, model, { ...inputs, prices: priceSheet && REQUEST_FILE }, priceSheet),
+      prepareSizing(resolved, model, { ...inputs, prices: priceSheet && REQUEST_FILE }, priceSheet),
       folder,
       options,
     );
   }
   const scenarios = await compiled();
-  checkNames(scenarios);
+  checkUniqueScenarioNames(scenarios);
   if (gate !== undefined) return (await import("./gate.ts")).gateAndReport(scenarios, gate, folder, options);
   if (request.command !== (scenarios.length === 1 ? "run" : "compare"))
     throw damagedFileError(join(folder, REQUEST_FILE), "the number of scenarios does not match the command");
@@ -97,18 +97,18 @@ async function resume(folder: string, flags: ResumableArguments, command: Comman
 }
 
 async function resumeBatch(folder: string, batch: ResumableBatch, given: ResumeArguments): Promise<void> {
-  const { restore } = await import("./resuming/restore.ts");
+  const { restoreCommand } = await import("./resuming/restore.ts");
   await noteRecomputation(batch.runs.map(({ request }) => request));
   // If the interrupted batch was replacing earlier results, it must not reuse them, unless `--replications`
   // or `--precision` now sets a new size.
   const resumes = batch.extends === true || specifiesRunSize(given);
-  const members: (BatchMember & ReadScenario)[] = [];
+  const members: (BatchMember & CompiledInputScenario)[] = [];
   for (const { folder: member, request } of batch.runs) {
-    const { options, compiled } = restore(join(folder, member), request, given);
+    const { options, compiled } = restoreCommand(join(folder, member), request, given);
     const [read] = await compiled();
     members.push({ ...read, folder: member, options: runOptionsOf({ ...options, resumes }, [read.model]) });
   }
-  checkNames(members);
+  checkUniqueScenarioNames(members);
   const failOn = members.find(({ options }) => options.checks)?.options.checks?.fail_on ?? "missed";
   return runBatchAndReport(members, folder, { ...given, failOn, resumes: true });
 }
@@ -117,7 +117,7 @@ async function resumeBatch(folder: string, batch: ResumableBatch, given: ResumeA
  * Prints a notice that all replications will be recomputed, if any of `requests` was stored by an
  * incompatible version of quorate.
  */
-async function noteRecomputation(requests: readonly Request[]): Promise<void> {
+async function noteRecomputation(requests: readonly StoredRequest[]): Promise<void> {
   const { whyNotReusable } = await import("../runner/checkpoints/request.ts");
   const reason = requests.map(whyNotReusable).find((each) => each !== undefined);
   if (reason !== undefined)

@@ -5,20 +5,20 @@ import type { PrintableRun } from "../report/views/run/output.ts";
 import { shellWord } from "../text/shell-word.ts";
 import { startBatch } from "./batch/start.ts";
 import { scenarioFilesIn } from "./input/scenario-files.ts";
-import { type ReadScenario, readScenarios, withMetricsOnly } from "./input/scenarios.ts";
+import { type CompiledInputScenario, readScenarios, withMetricsOnly } from "./input/scenarios.ts";
 import {
   checkRunOptions,
+  EXIT_OBJECTIVE_MISSED,
   missesObjective,
-  OBJECTIVE_MISSED,
   overridesOf,
   type RunArguments,
   runOptionsOf,
   withRunOptions,
 } from "./options/run.ts";
-import { setOption, settingsOf, warnOfMisspelledSettings } from "./options/scenario.ts";
+import { createSetOption, parseSetOverrides, warnOfMisspelledSettings } from "./options/scenario.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
-import { onInterrupt, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
+import { installInterruptHandlers, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
 import { writeHtmlReports } from "./running/pages.ts";
 import { withProgress } from "./running/progress.ts";
 import { render } from "./running/render.ts";
@@ -29,7 +29,7 @@ export function register(program: Command): void {
     .command("run")
     .description("estimate the availability of each service, and check its SLO")
     .argument("<file|folder...>", "scenario files, or folders of them");
-  withRunOptions(command.option(...VARIANT_OPTION).addOption(setOption()), OUT)
+  withRunOptions(command.option(...VARIANT_OPTION).addOption(createSetOption()), OUT)
     .addHelpText("after", HELP)
     .action(run);
 }
@@ -44,7 +44,7 @@ Ctrl-C keeps the finished replications, and quorate resume continues the run.
 Exit codes: 0 success, 2 invalid input, 99 an SLO is not met, 130 interrupted.`;
 
 /** A scenario together with the folder for its results. */
-interface ScenarioWithFolder extends ReadScenario {
+interface ScenarioWithFolder extends CompiledInputScenario {
   readonly folder: string;
 }
 
@@ -54,7 +54,7 @@ async function run(
 ): Promise<void> {
   const { out, shard, seed, variant } = options;
   const found = await scenarioFilesIn(paths);
-  const settings = await settingsOf(options);
+  const settings = await parseSetOverrides(options);
   const scenarios = (
     await readScenarios(found.files, { ...settings, ...overridesOf(options) }, { variant }, options.set)
   ).map((read) => withMetricsOnly(read, options.metricsOnly));
@@ -73,7 +73,7 @@ async function run(
 /** Simulates one scenario, prints its results and sets the exit code. */
 export async function runAndReport(planned: ScenarioWithFolder, options: RunArguments): Promise<void> {
   const { scenario, model, folder } = planned;
-  const interrupt = onInterrupt(options);
+  const interrupt = installInterruptHandlers(options);
   const { executeRun } = await import("../runner/run.ts");
   const outcome = await withProgress(options.quiet, (show) =>
     executeRun(scenario, model, {
@@ -89,7 +89,8 @@ export async function runAndReport(planned: ScenarioWithFolder, options: RunArgu
       await writeHtmlReports([folder], options.json ?? options.markdown ?? false);
   }
   printResumeHint(interrupt, folder);
-  process.exitCode = interrupt.exitCode ?? (missesObjective(outcome.result, options) ? OBJECTIVE_MISSED : 0);
+  process.exitCode =
+    interrupt.exitCode ?? (missesObjective(outcome.result, options) ? EXIT_OBJECTIVE_MISSED : 0);
 }
 
 async function formatRun(

@@ -1,7 +1,7 @@
 /** `quorate size`: finds the smallest design that works on each platform. */
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { SizeInputs, SizeQuestion } from "../analysis/size/question.ts";
-import { PRODUCTION } from "../catalog/production.ts";
+import type { PreparedSizing, SizeInputs } from "../analysis/size/question.ts";
+import { PRODUCTION_SETUPS } from "../catalog/production.ts";
 import { readScenarios } from "./input/scenarios.ts";
 import { type SearchArguments, withSearchOptions } from "./options/search.ts";
 import { parseCores, parseShareUpTo, parseSizeText } from "./options/values.ts";
@@ -15,7 +15,7 @@ interface SizeArguments extends SearchArguments, Omit<SizeInputs, "platforms" | 
   readonly hostDisk?: string;
 }
 
-const NAMES = Object.keys(PRODUCTION);
+const NAMES = Object.keys(PRODUCTION_SETUPS);
 
 export function register(program: Command): void {
   const command = program
@@ -73,15 +73,15 @@ function parseRatio(text: string): number {
 async function size(file: string, options: SizeArguments): Promise<void> {
   const { variant, seed, platform: platforms } = options;
   const [{ model, resolved }] = await readScenarios([file], {}, { variant });
-  const { sizeQuestion } = await import("../analysis/size/question.ts");
+  const { prepareSizing } = await import("../analysis/size/question.ts");
   const host = { cpu: options.hostCpu, memory: options.hostMemory, disk: options.hostDisk };
-  const question = sizeQuestion(resolved, model, { ...options, platforms, host });
+  const question = prepareSizing(resolved, model, { ...options, platforms, host });
   const folder = options.out ?? claimDefaultFolder(`${model.name}-sizing-${seed}`, [file], variant, [model]);
   return sizeAndReport(question, folder, options);
 }
 
 export async function sizeAndReport(
-  question: SizeQuestion,
+  question: PreparedSizing,
   folder: string,
   options: SearchArguments,
 ): Promise<void> {

@@ -2,14 +2,14 @@
 
 import { type Command, Option } from "commander";
 import { hasSweepResult, type SweepOutcome } from "../analysis/sweep/outcome.ts";
-import { type SamplingChoice, sweepPlanFromOptions } from "../analysis/sweep/sampling-choice.ts";
+import { type SweepSamplingOptions, sweepPlanFromOptions } from "../analysis/sweep/sampling-choice.ts";
 import type { SweptScenario } from "../analysis/sweep/scenarios.ts";
 import { withLegacySweepDefaults } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
 import { interruptedRunDocument } from "../report/views/interrupted-run.ts";
 import type { Shard } from "../runner/checkpoints/job.ts";
 import type { StoredSweepRequest } from "../runner/checkpoints/request.ts";
-import type { Method } from "../runner/method.ts";
+import type { SamplingMethod } from "../runner/method.ts";
 import { defaultWorkers } from "../runner/pool/default-workers.ts";
 import type { Progress } from "../runner/pool/progress.ts";
 import { REQUEST_FILE } from "../storage/run-folder.ts";
@@ -20,29 +20,29 @@ import { version } from "../version.ts";
 import { scenarioFilesIn } from "./input/scenario-files.ts";
 import {
   checkRunOptions,
-  OBJECTIVE_MISSED,
+  EXIT_OBJECTIVE_MISSED,
   overridesOf,
   precisionGoalOf,
+  withRunSizeOptions,
   withSimulationOptions,
-  withSizeOptions,
 } from "./options/run.ts";
-import { parseDesignCount, parseDuration, parseSamples } from "./options/values.ts";
+import { parseDesignCount, parseDuration, parseSensitivitySampleCount } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
-import { onInterrupt, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
+import { installInterruptHandlers, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
 import { writeHtmlReports } from "./running/pages.ts";
 import { printNote } from "./running/print-error.ts";
 import { type ShowProgress, withProgress } from "./running/progress.ts";
 import { render } from "./running/render.ts";
 import { executeShard } from "./running/shard.ts";
 
-interface SweepArguments extends SamplingChoice {
+interface SweepArguments extends SweepSamplingOptions {
   readonly precision?: number;
   readonly maxReplications?: number;
   readonly timeLimit?: number;
   readonly set?: readonly string[];
   readonly designs?: string;
-  readonly method?: Method;
+  readonly method?: SamplingMethod;
   readonly confidence: number;
   readonly horizon?: string;
   readonly seed: string;
@@ -77,12 +77,12 @@ export function register(program: Command): void {
     .option(
       "--morris <trajectories>",
       "screen parameters by their elementary effects (typically 10 to 50 trajectories)",
-      parseSamples,
+      parseSensitivitySampleCount,
     )
     .option(
       "--sobol <samples>",
       "estimate first-order and total Sobol indices (typically 64 or more base samples)",
-      parseSamples,
+      parseSensitivitySampleCount,
     )
     .option("--one-at-a-time", "change one parameter at a time and compare with the baseline")
     .option("--select", "select the best design, adding replications only where they are needed")
@@ -91,7 +91,7 @@ export function register(program: Command): void {
       "indifference zone for --select: the smallest difference in downtime per year that matters (default: 10 % of the error budget)",
       parseDuration,
     );
-  withSizeOptions(
+  withRunSizeOptions(
     command,
     "replications per design (default: 30, or 200 with plain Monte Carlo, and four times as many for an undecided design); with --select, the limit per design (default: 10000)",
   )
@@ -194,7 +194,7 @@ export async function sweepAndReport(
       sweepShard(sweep, { ...sweepOptions(...args), part: shard }),
     );
   const folder = folderOf();
-  const interrupt = onInterrupt(options);
+  const interrupt = installInterruptHandlers(options);
   const outcome = await withProgress(options.quiet, (show) =>
     runSweep(sweep, sweepOptions(folder, interrupt.signal, show)),
   );
@@ -203,7 +203,7 @@ export async function sweepAndReport(
     if (options.report && hasSweepResult(outcome)) await writeHtmlReports([folder], options.json ?? false);
   }
   printResumeHint(interrupt, folder);
-  process.exitCode = interrupt.exitCode ?? (missesAll(outcome) ? OBJECTIVE_MISSED : 0);
+  process.exitCode = interrupt.exitCode ?? (missesAll(outcome) ? EXIT_OBJECTIVE_MISSED : 0);
 }
 
 /**

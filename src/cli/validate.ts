@@ -6,9 +6,9 @@ import type { Problem } from "../scenario/index.ts";
 import type { ScenarioWarning } from "../warnings/warnings.ts";
 import { scenarioFilesIn } from "./input/scenario-files.ts";
 import {
+  createSetOption,
+  parseSetOverrides,
   refuseMultiValueSettings,
-  setOption,
-  settingsOf,
   warnOfMisspelledSettings,
 } from "./options/scenario.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
@@ -20,7 +20,7 @@ export function register(program: Command): void {
     .description("check scenario files and report their capacity, defaults and warnings")
     .argument("<file|folder...>", "scenario files, or folders of them")
     .option(...VARIANT_OPTION)
-    .addOption(setOption())
+    .addOption(createSetOption())
     .option("--json", "print the results as JSON")
     .addHelpText("after", HELP)
     .action(validate);
@@ -44,7 +44,7 @@ async function validate(
   for (const file of files) {
     try {
       const text = scenarioText(file);
-      const contents = await contentsOf(file, text, variant, await settingsOf({ set }));
+      const contents = await contentsOf(file, text, variant, await parseSetOverrides({ set }));
       scenarios.push(contents);
       valid.push(contents);
     } catch (error) {
@@ -78,29 +78,29 @@ async function contentsOf(
   const { parseVariant } = await import("../scenario/load/single-variant.ts");
   const { importGapWarnings } = await import("../warnings/import-gaps.ts");
   const { overrideWarning, suspectOverrides } = await import("../warnings/override-paths.ts");
-  const { inVariant, warningGroupKey } = await import("../warnings/warning.ts");
+  const { withVariantLabel, warningGroupKey } = await import("../warnings/warning.ts");
   const { singlePointWarnings } = await import("../warnings/single-points/single-point-warnings.ts");
   const [resolved, ...variants] =
     only === undefined ? parseVariants(text, file, changes) : [parseVariant(text, file, only, changes)];
-  const { capacityOf, largestLosses } = await import("../warnings/capacity.ts");
-  const { plainWarning, warningsOn } = await import("../warnings/warnings.ts");
+  const { capacityOf, largestHostLosses } = await import("../warnings/capacity.ts");
+  const { plainWarning, scenarioWarnings } = await import("../warnings/warnings.ts");
   const [model, ...models] = collectOrThrow(
     [resolved, ...variants].map((scenario) => () => compile(scenario)),
   );
   await warnOfMisspelledSettings(resolved);
-  const warnings = warningsOn(resolved, model);
+  const warnings = scenarioWarnings(resolved, model);
   // Ignore numbers when comparing warnings, so that a variant does not repeat a baseline warning with
   // different figures.
   const keyOf = (warning: ScenarioWarning): string =>
     JSON.stringify([warning.path, warning.parts, warningGroupKey(warning)]);
   const seen = new Set(warnings.map(keyOf));
   const variantWarnings = variants.flatMap(({ name }, i) =>
-    warningsOn(variants[i], models[i]).flatMap((warning) =>
+    scenarioWarnings(variants[i], models[i]).flatMap((warning) =>
       seen.has(keyOf(warning)) ? [] : { ...warning, variant: name },
     ),
   );
   const singlePoints = singlePointWarnings(model);
-  const losses = largestLosses(model);
+  const losses = largestHostLosses(model);
   return {
     file,
     valid: true,
@@ -124,7 +124,7 @@ async function contentsOf(
     diagnostics: [
       ...suspectOverrides(resolved).map(overrideWarning),
       ...warnings.map((warning) => plainWarning(warning)),
-      ...variantWarnings.map((warning) => inVariant(plainWarning(warning), warning.variant)),
+      ...variantWarnings.map((warning) => withVariantLabel(plainWarning(warning), warning.variant)),
       ...singlePoints,
       ...importGapWarnings(resolved, model),
     ],

@@ -4,8 +4,8 @@ import { type Command, Option } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import { secondsSince } from "../runner/pool/progress.ts";
 import { UsageError } from "../usage-error.ts";
-import { OBJECTIVE_MISSED } from "./options/run.ts";
-import { parseParallel, parseTolerance } from "./options/values.ts";
+import { EXIT_OBJECTIVE_MISSED } from "./options/run.ts";
+import { parseRollStepSize, parseTolerance } from "./options/values.ts";
 import { withProgress } from "./running/progress.ts";
 
 interface WhatIfArguments {
@@ -44,7 +44,7 @@ export function register(program: Command): void {
         .argParser(collect)
         .conflicts(["drain", "reboot", "fail"]),
     )
-    .option("--parallel <n>", "reboot this many at once in a roll (default: 1)", parseParallel)
+    .option("--parallel <n>", "reboot this many at once in a roll (default: 1)", parseRollStepSize)
     .option(
       "--tolerate <duration>",
       "accept each interruption up to this length; unlike in compare, this is not a downtime per year",
@@ -100,7 +100,7 @@ async function whatif(files: readonly string[], options: WhatIfArguments): Promi
       api.whatif(files, { ...options, onProgress }),
     );
     process.stdout.write(json ? jsonText(answer) : render(whatifView(answer, view), options));
-    if (answer.verdict !== "safe") process.exitCode = OBJECTIVE_MISSED;
+    if (answer.verdict !== "safe") process.exitCode = EXIT_OBJECTIVE_MISSED;
     return;
   }
   const table = await reporting(" drains, failures and reboots", (onProgress) =>

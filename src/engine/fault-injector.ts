@@ -12,7 +12,7 @@ import { isInService } from "../model/moment.ts";
 import type { Simulation } from "./simulation.ts";
 
 /** The predicted downtime that a user action, such as injecting a failure, causes one service. */
-export interface Interruption {
+export interface PredictedInterruption {
   readonly service: number;
   /**
    * The downtime that a user action, such as injecting a failure, adds to what the service would have had
@@ -81,7 +81,7 @@ export class FaultInjector {
     actions: readonly (() => void)[],
     within: number,
     repairs: readonly ScheduledRepair[],
-  ): Interruption[][] {
+  ): PredictedInterruption[][] {
     const simulation = this.simulation;
     const { engine } = simulation.context;
     const until = engine.queue.now + within;
@@ -100,7 +100,11 @@ export class FaultInjector {
    * Simulates `action` and the scheduled `repairs` up to the time `until`, rolls back, and returns the
    * downtime of every service.
    */
-  private downtimes(action: () => void, until: number, repairs: readonly ScheduledRepair[]): Interruption[] {
+  private downtimes(
+    action: () => void,
+    until: number,
+    repairs: readonly ScheduledRepair[],
+  ): PredictedInterruption[] {
     const simulation = this.simulation;
     const { model, engine, parts } = simulation.context;
     const outcomes = model.services.map((_, service) => {

@@ -13,26 +13,26 @@ import { Runaway } from "../kernel/runaway.ts";
 import type { Model } from "../model/model.ts";
 import type { Moment, MomentChanges } from "../model/moment.ts";
 import { Parts } from "../model/parts.ts";
-import { SourceNumbers } from "../model/source-numbers.ts";
+import { FailureSourceNumbers } from "../model/source-numbers.ts";
 import type { ColumnBatch } from "../tables/table.ts";
-import { DisplayConditions } from "./attribution/conditions.ts";
+import { DisplayStatusTracker } from "./attribution/conditions.ts";
 import { consequences } from "./consequences/index.ts";
 import { createMechanisms, type Mechanisms } from "./mechanisms/all.ts";
 import type { Context } from "./mechanisms/context.ts";
-import { connect, type EventHandlers, type Subscriber } from "./mechanisms/dispatcher.ts";
+import { connectListeners, type EventHandlers, type Subscriber } from "./mechanisms/dispatcher.ts";
 import { Events } from "./mechanisms/events.ts";
 import { createIsUp } from "./mechanisms/is-up.ts";
-import { PlacementDraws } from "./mechanisms/placement/placement-draws.ts";
+import { InitialPlacementSampler } from "./mechanisms/placement/placement-draws.ts";
 import { checkVolumes } from "./mechanisms/storage/volume-invariants.ts";
-import { type ObservedSnapshot, Observers } from "./observers/observers.ts";
-import { startAllComponents, startClocks } from "./startup.ts";
-import { OnDemandChances } from "./state/chances.ts";
+import { Observers, type ObserversSnapshot } from "./observers/observers.ts";
+import { scheduleInitialEvents, startAllComponents } from "./startup.ts";
+import { FailureOnDemandChances } from "./state/chances.ts";
 import { checkInvariants } from "./state/invariants.ts";
 import { CurrentSamplePath } from "./state/path.ts";
 import { ClusterState } from "./state/state.ts";
-import { kubernetesTimeline } from "./timeline/kubernetes.ts";
-import { overloadTimeline } from "./timeline/overload.ts";
-import { siteTimeline } from "./timeline/sites.ts";
+import { kubernetesTimelineHandlers } from "./timeline/kubernetes.ts";
+import { overloadTimelineHandlers } from "./timeline/overload.ts";
+import { siteTimelineHandlers } from "./timeline/sites.ts";
 import { Timeline } from "./timeline/timeline.ts";
 import { whyUnplaced } from "./timeline/unplaced.ts";
 
@@ -61,14 +61,14 @@ export interface SimulationOptions {
     context: Context,
     mechanisms: Mechanisms,
     causeOf: (incident: number) => number,
-  ) => Extension;
+  ) => SimulationExtension;
 }
 
 /**
  * A plug-in for a simulation. Its listeners receive each event after the observers that record results. After
  * any event, the plug-in can act (`afterEvent`) and end the current `Simulation.advance` call (`isStopped`).
  */
-export interface Extension {
+export interface SimulationExtension {
   readonly listeners: readonly Subscriber[];
   readonly afterEvent?: () => void;
   readonly isStopped?: () => boolean;
@@ -77,7 +77,7 @@ export interface Extension {
 export interface SimulationSnapshot {
   readonly arrays: Snapshot;
   readonly counts: Snapshot;
-  readonly observed: ObservedSnapshot;
+  readonly observed: ObserversSnapshot;
   readonly timeline: readonly number[];
 }
 
@@ -87,7 +87,7 @@ export class Simulation {
   readonly mechanisms: Mechanisms;
   private readonly observers: Observers;
   private readonly timeline: Timeline | undefined;
-  private readonly conditions: DisplayConditions | undefined;
+  private readonly conditions: DisplayStatusTracker | undefined;
   /**
    * An event dispatcher that notifies only the listeners that record results, so the simulated system does
    * not react. It is used to report the components that are already down at time 0.
@@ -99,7 +99,7 @@ export class Simulation {
    */
   private readonly incidents: Int32Array;
   private readonly initialCounts: Snapshot;
-  private readonly placements: PlacementDraws;
+  private readonly placements: InitialPlacementSampler;
   private readonly isListedOrder: boolean;
   private readonly hooks: LoopHooks | undefined;
 
@@ -107,14 +107,23 @@ export class Simulation {
     const engine = this.engine;
     const state = new ClusterState(model, engine);
     const path = new CurrentSamplePath(engine.arrays, model.clusters.length);
-    const [parts, sources, events] = [new Parts(model), new SourceNumbers(model), new Events()];
-    this.context = { model, engine, state, parts, sources, path, chances: new OnDemandChances(), events };
+    const [parts, sources, events] = [new Parts(model), new FailureSourceNumbers(model), new Events()];
+    this.context = {
+      model,
+      engine,
+      state,
+      parts,
+      sources,
+      path,
+      chances: new FailureOnDemandChances(),
+      events,
+    };
     const { context } = this;
     this.mechanisms = createMechanisms(context);
     this.observers = new Observers(context, this.mechanisms.volumes, options.migrations ?? false);
     this.timeline = options.timeline ? new Timeline(context) : undefined;
     const conditions = options.conditions
-      ? new DisplayConditions(context, this.observers.reasons, this.mechanisms.degradation)
+      ? new DisplayStatusTracker(context, this.observers.reasons, this.mechanisms.degradation)
       : undefined;
     this.conditions = conditions;
     this.incidents = engine.counts.int32(1);
@@ -123,7 +132,7 @@ export class Simulation {
     );
     this.connect(extension?.listeners ?? []);
     engine.seal();
-    this.placements = new PlacementDraws(context, this.mechanisms);
+    this.placements = new InitialPlacementSampler(context, this.mechanisms);
     this.isListedOrder = options.hostOrder === "listed";
     this.initialCounts = engine.counts.snapshot();
     const afterEvent = () => {
@@ -152,16 +161,16 @@ export class Simulation {
       timeline
         ? [
             timeline,
-            kubernetesTimeline(context, timeline),
-            overloadTimeline(context, timeline, isUp),
-            siteTimeline(context, timeline),
+            kubernetesTimelineHandlers(context, timeline),
+            overloadTimelineHandlers(context, timeline, isUp),
+            siteTimelineHandlers(context, timeline),
           ]
         : [],
       this.conditions?.listener ?? [],
     ].flat();
     const recorders = [incidentNumbering, ...optional, ...this.observers.listeners, ...others];
-    connect(this.recordOnly, recorders);
-    connect(context.events, [...recorders, ...consequences(context, mechanisms)]);
+    connectListeners(this.recordOnly, recorders);
+    connectListeners(context.events, [...recorders, ...consequences(context, mechanisms)]);
   }
 
   /**
@@ -207,7 +216,7 @@ export class Simulation {
     this.observers.begin(replication);
     this.timeline?.begin(replication);
     startAllComponents(this.context, this.mechanisms, this.recordOnly);
-    startClocks(this.mechanisms);
+    scheduleInitialEvents(this.mechanisms);
     this.conditions?.begin();
     queue.incident = NONE;
   }
@@ -328,7 +337,7 @@ export class Simulation {
     return this.requireConditions().take();
   }
 
-  private requireConditions(): DisplayConditions {
+  private requireConditions(): DisplayStatusTracker {
     if (this.conditions === undefined)
       throw new Error("condition tracking is not enabled for this simulation");
     return this.conditions;

@@ -36,7 +36,7 @@ export function startAllComponents(context: Context, mechanisms: Mechanisms, rec
 /**
  * Schedules the first events of all mechanisms that act on their own, such as failures, scripts and rollouts.
  */
-export function startClocks(mechanisms: Mechanisms): void {
+export function scheduleInitialEvents(mechanisms: Mechanisms): void {
   mechanisms.partitions?.resolve();
   mechanisms.kubernetes?.blocked.shares.start();
   mechanisms.data?.start();

@@ -71,7 +71,7 @@ export type ServiceDefinition = (names: {
  * Returns `services` and every service that they require, directly or indirectly. Optional calls are not
  * followed.
  */
-export function withCallees(services: readonly InventoryService[]): Set<InventoryService> {
+export function withRequiredCallees(services: readonly InventoryService[]): Set<InventoryService> {
   const reached = new Set(services);
   for (const { calls } of reached)
     for (const [called, { need }] of calls) if (need !== "optional") reached.add(called);
@@ -132,7 +132,7 @@ export interface InventoryWorkload {
     minDomains?: number;
   })[];
   readonly volume?: InventoryVolume;
-  readonly budget?: InventoryBudget;
+  readonly budget?: InventoryDisruptionBudget;
   readonly real: RealWorkload;
   /**
    * Why the import guesses that the workload is a data store, such as "its port 9092". It is set only if
@@ -156,7 +156,7 @@ export interface InventoryVolume {
 }
 
 /** A disruption budget with exactly one limit, which is a count or a percentage such as "25%". */
-export interface InventoryBudget {
+export interface InventoryDisruptionBudget {
   readonly minAvailable?: number | string;
   readonly maxUnavailable?: number | string;
   readonly alwaysAllows?: boolean;

@@ -1,10 +1,13 @@
 /** Describes the differences between two imports of an inventory in sentences, the most important first. */
 
-import { SMALL_SAMPLE, sampledPlacements } from "../engine/failure-tests/sampled-placements.ts";
+import {
+  SMALL_PLACEMENT_SAMPLE_SIZE,
+  sampledPlacements,
+} from "../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../model/model.ts";
 import type { Part } from "../model/services.ts";
 import { majority } from "../model/structure/terms.ts";
-import type { Resolved } from "../scenario/index.ts";
+import type { ResolvedScenario } from "../scenario/index.ts";
 import { asMap, isMap, type KeyPath, pathText, type RawMap, valueAt } from "../scenario/paths.ts";
 import { sumBy } from "../statistics/sum.ts";
 import { formatCount, pluralize } from "../text/format/format.ts";
@@ -14,13 +17,13 @@ import {
   type SinglePointOfFailure,
   singlePointsOfFailure,
 } from "../warnings/single-points/single-point-warnings.ts";
-import { SinglePoints } from "../warnings/single-points/single-points.ts";
+import { SinglePointFinder } from "../warnings/single-points/single-points.ts";
 import { GIB } from "./inventory.ts";
 import { flowYaml, scalarOrList } from "./write/lines.ts";
 
 /** A scenario compiled with one version of the imported inventory (estate.yaml). */
 export interface ImportSnapshot {
-  readonly resolved: Resolved;
+  readonly resolved: ResolvedScenario;
   readonly model: Model;
 }
 
@@ -178,8 +181,8 @@ export function editsBetween(
  */
 export function newSinglePointMessages(before: Model, now: Model, exempt?: ReadonlySet<string>): string[] {
   const [old, current] = [before, now].map((model) => {
-    const points = new SinglePoints(model);
-    const placements = sampledPlacements(model, SMALL_SAMPLE);
+    const points = new SinglePointFinder(model);
+    const placements = sampledPlacements(model, SMALL_PLACEMENT_SAMPLE_SIZE);
     const kindsOf = (members: readonly Part[]) =>
       placements.flatMap((placement) =>
         grouped(
@@ -427,7 +430,11 @@ function newlyLocated(before: Model, now: Model): string[] {
  * Returns whether the only change is that the starting hosts of VMs have become known. Changes to single
  * points of failure are allowed too, because they follow from those hosts.
  */
-export function areOnlyLocations(changes: readonly ImportChange[], before: Model, now: Model): boolean {
+export function onlyRevealStartingHosts(
+  changes: readonly ImportChange[],
+  before: Model,
+  now: Model,
+): boolean {
   // `changes` never mentions the sizes of VMs, so they are compared here. They are sorted, because a VM can
   // move to another group once its host is known.
   const [old, current] = [before, now].map(({ instances, groups }) =>

@@ -1,13 +1,16 @@
 /** The import pipeline: reads inventory exports, joins them and generates the text of estate.yaml. */
 
-import { SMALL_SAMPLE, sampledPlacements } from "../engine/failure-tests/sampled-placements.ts";
+import {
+  SMALL_PLACEMENT_SAMPLE_SIZE,
+  sampledPlacements,
+} from "../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../model/model.ts";
 import { MODEL_LIMITS } from "../scenario/compile/limits.ts";
 import { compile, parseScenario, ScenarioError } from "../scenario/index.ts";
-import { SCENARIO_MAX } from "../scenario/input-files.ts";
+import { SCENARIO_BYTES_MAX } from "../scenario/input-files.ts";
 import { diagnosticCodeOf } from "../scenario/load/problems.ts";
 import { MB } from "../scenario/load/read-file.ts";
-import { TOKENS_LIMIT } from "../scenario/load/yaml.ts";
+import { TOKEN_LIMIT_TEXT } from "../scenario/load/yaml.ts";
 import { sumBy } from "../statistics/sum.ts";
 import { pluralize } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
@@ -19,8 +22,8 @@ import { joinFaultDomains } from "./join/fault-domains.ts";
 import { fillMissingSizes } from "./join/gaps.ts";
 import { completeMemoryUse } from "./join/memory-use.ts";
 import { joinNodes } from "./join/nodes.ts";
-import { joinPlaces, notePartialPlaces } from "./join/places.ts";
-import { rankPriorities } from "./join/priorities.ts";
+import { assignHostLocations, notePartialPlaces } from "./join/places.ts";
+import { assignScenarioPriorities } from "./join/priorities.ts";
 import { joinStretchedStorage } from "./join/stretched-storage.ts";
 import { recordHostSizeLimits } from "./join/widths.ts";
 import { joinWitnesses } from "./join/witnesses.ts";
@@ -38,9 +41,9 @@ export async function importEstate(files: readonly string[], isAnonymous = false
   const { inventory, titles } = await readInventory(files, isAnonymous);
   for (;;) {
     const estate = writeEstate(inventory, titles, isAnonymous);
-    if (Buffer.byteLength(estate.text) > SCENARIO_MAX)
+    if (Buffer.byteLength(estate.text) > SCENARIO_BYTES_MAX)
       throw new UsageError(
-        `${ESTATE_FILE} would exceed the ${SCENARIO_MAX / MB} MB limit for a scenario file; ${IN_PARTS}`,
+        `${ESTATE_FILE} would exceed the ${SCENARIO_BYTES_MAX / MB} MB limit for a scenario file; ${IN_PARTS}`,
       );
     const tight = clustersWithUnplacedVms(estate).filter(
       ({ relaxations }) => relaxations < RELAXATION_FACTORS.length - 1,
@@ -70,7 +73,7 @@ function checkSize(clusters: readonly InventoryCluster[]): void {
  */
 function clustersWithUnplacedVms({ text, clusters }: Estate): InventoryCluster[] {
   const model = compileEstate(text);
-  const placements = sampledPlacements(model, SMALL_SAMPLE);
+  const placements = sampledPlacements(model, SMALL_PLACEMENT_SAMPLE_SIZE);
   const isUnplaced = (instance: number) => placements.some((hostOf) => hostOf[instance] < 0);
   return clusters.filter(
     (_, i) => !model.clusters[i].kubernetes && model.clusters[i].instances.some(isUnplaced),
@@ -87,7 +90,7 @@ export function compileEstate(text: string): Model {
     const { path, message } = problem;
     if (diagnosticCodeOf(problem) === "too-many-tokens")
       throw new UsageError(
-        `${ESTATE_FILE} would exceed the limit of ${TOKENS_LIMIT} for a scenario file; ${IN_PARTS}`,
+        `${ESTATE_FILE} would exceed the limit of ${TOKEN_LIMIT_TEXT} for a scenario file; ${IN_PARTS}`,
       );
     const hint =
       diagnosticCodeOf(problem) === "reservations-exceed-capacity"
@@ -114,14 +117,14 @@ export async function readInventory(
   noteUnmatchedCalls(inventory);
   joinNodes(inventory);
   joinWitnesses(inventory);
-  const omitted = joinPlaces(inventory);
+  const omitted = assignHostLocations(inventory);
   const inferred = joinFaultDomains(inventory);
   joinStretchedStorage(inventory);
   notePartialPlaces(inventory, omitted, inferred);
   joinCeph(inventory);
   for (const cluster of inventory.clusters) {
     recordHostSizeLimits(cluster, inventory);
-    rankPriorities(cluster, inventory);
+    assignScenarioPriorities(cluster, inventory);
   }
   fillMissingSizes(inventory);
   for (const cluster of inventory.clusters) completeMemoryUse(cluster);

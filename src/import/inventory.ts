@@ -3,7 +3,7 @@
  * Memory is in bytes.
  */
 
-import type { HostReserve } from "../analysis/whatif/site.ts";
+import type { HostLossLimit } from "../analysis/whatif/site.ts";
 import type { CheckName } from "../catalog/checks/index.ts";
 import type { HostRefusal } from "../catalog/checks/refusal.ts";
 import type { HostSize } from "../model/host-size.ts";
@@ -107,7 +107,7 @@ export interface ClusterFacts {
     /** Set if the doubt concerns only a drain. */
     readonly step?: "drain";
   }[];
-  readonly reserves: HostReserve<InventoryHost>[];
+  readonly reserves: HostLossLimit<InventoryHost>[];
   readonly datastores: InventoryDatastore[];
   /**
    * True if the exports say which hosts hold the copies of the data. `reserves` then limits how many of those
@@ -119,9 +119,9 @@ export interface ClusterFacts {
   /** True if stopped OpenStack servers still hold resources on the cluster's hosts. */
   hasStoppedServers?: boolean;
   /**
-   * Caches the result of each `HostTest` under the test's key, because thousands of VMs can share one test.
+   * Caches the result of each `HostRequirement` under the test's key, because thousands of VMs can share one test.
    */
-  readonly limits: Map<string, readonly HostLimit[]>;
+  readonly limits: Map<string, readonly HostExclusion[]>;
 }
 
 export interface InventoryDatastore {
@@ -139,7 +139,7 @@ export interface InventoryDatastore {
  * A set of hosts that cannot run certain VMs, all for the same reason. The affected VMs share one such
  * object.
  */
-export interface HostLimit {
+export interface HostExclusion {
   readonly check: CheckName;
   readonly refusal: HostRefusal;
   readonly excluded: ReadonlySet<InventoryHost>;
@@ -178,7 +178,7 @@ export interface StretchedStorage {
   /** The kind of storage that is stretched. Stretched shared storage is a pair of mirrored arrays. */
   readonly storage: "shared" | "ceph";
   /** The kind of location that each half of the cluster occupies, such as a site or a room. */
-  readonly level: Level;
+  readonly level: LocationLevel;
   /** The hosts at each of the two sites. */
   readonly halves: readonly (readonly InventoryHost[])[];
   /** The tiebreaker, which may be a host of the cluster. */
@@ -186,7 +186,7 @@ export interface StretchedStorage {
 }
 
 /** The kinds of location that can be the two halves of a stretched cluster, in order of preference. */
-export const STRETCH_LEVELS: readonly Level[] = ["site", "zone", "room", "row", "rack"];
+export const STRETCH_LEVELS: readonly LocationLevel[] = ["site", "zone", "room", "row", "rack"];
 
 /**
  * A Ceph cluster in stretch mode, as read from Ceph's monitor map or from Rook. The monitor map names the
@@ -200,7 +200,7 @@ export interface CephStretchMode {
   readonly dataSites: readonly string[];
   readonly arbiterSite?: string;
   /** The node label that names each node's site, and the kind of location that it stands for. */
-  readonly siteLabel?: { readonly key: string; readonly level: Level };
+  readonly siteLabel?: { readonly key: string; readonly level: LocationLevel };
 }
 
 /** The machines that Ceph runs on, by the names that Ceph gives them. */
@@ -214,7 +214,7 @@ export interface CephState {
 }
 
 /** An amount of CPU, in cores or vCPUs, and of memory. */
-export interface Amounts {
+export interface CpuAndMemory {
   readonly cpu?: number;
   readonly memory?: number;
 }
@@ -243,15 +243,15 @@ export interface InventoryHost {
   /** The memory that the host and its VMs used at export time. */
   usedMemory?: number;
   /** What a KubeVirt node offers to pods and VMs, or an OpenStack host offers before overcommitment. */
-  allocatable?: Amounts;
+  allocatable?: CpuAndMemory;
   /** The factors by which Nova may overcommit the host. */
-  allocationRatios?: Required<Amounts>;
+  allocationRatios?: Required<CpuAndMemory>;
   /** The sizes of the stopped OpenStack servers that still hold resources on the host. */
-  stopped?: readonly Amounts[];
+  stopped?: readonly CpuAndMemory[];
   /** What is in use on an OpenStack host beyond its listed servers and the platform's default reserve. */
-  unlisted?: Amounts;
+  unlisted?: CpuAndMemory;
   /** The total requests of the pods on a KubeVirt node, excluding the pods that run VMs. */
-  podRequests?: Amounts;
+  podRequests?: CpuAndMemory;
   /** True if the host runs the control plane of the virtualization platform. */
   readonly isController?: boolean;
   /** True if the import added this host although no export lists it. */
@@ -275,16 +275,18 @@ export interface InventoryHost {
  */
 export const INVENTORY_LEVELS = ["site", "room", "row", "rack"] as const;
 
-export type Level = (typeof INVENTORY_LEVELS)[number] | "zone";
+export type LocationLevel = (typeof INVENTORY_LEVELS)[number] | "zone";
 /** What a host needs besides its location: a network switch and a power feed. */
-export const SUPPLIES = ["switch", "feed"] as const;
-export type Supply = (typeof SUPPLIES)[number];
+export const HOST_SUPPLY_KINDS = ["switch", "feed"] as const;
+export type HostSupplyKind = (typeof HOST_SUPPLY_KINDS)[number];
 
 /**
  * The location of a host, and its switches and power feeds. The host needs at least one of the switches and
  * one of the feeds to work.
  */
-export type Place = { readonly [L in Level]?: string } & { readonly [S in Supply]?: readonly string[] };
+export type Place = { readonly [L in LocationLevel]?: string } & {
+  readonly [S in HostSupplyKind]?: readonly string[];
+};
 
 export interface Vm {
   readonly name: string;
@@ -340,7 +342,7 @@ export interface Vm {
    */
   isPinnedToZone?: boolean;
   /** What the pod of a KubeVirt VM requests. `hasOverhead` is true if that includes KubeVirt's own needs. */
-  requests?: Amounts & { readonly hasOverhead?: boolean };
+  requests?: CpuAndMemory & { readonly hasOverhead?: boolean };
   /** The labels of a KubeVirt VM's pod. */
   readonly podLabels?: Readonly<Record<string, string>>;
   /** The priority class of a KubeVirt VM. `value` is absent if the exports do not give it. */
@@ -356,7 +358,7 @@ export interface Vm {
    * `InventoryCluster.whyManual`.
    */
   whyManual?: string;
-  limits?: readonly HostLimit[];
+  limits?: readonly HostExclusion[];
   facts?: readonly VmFact[];
 }
 

@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
 import { InputError } from "../input-error.ts";
-import { readInputFileOrPipe } from "../scenario/input-files.ts";
+import { readInputFileOrStdin } from "../scenario/input-files.ts";
 import type { RawMap } from "../scenario/paths.ts";
 import { UsageError } from "../usage-error.ts";
 import { type InputPath, inputPaths } from "./files/folders.ts";
@@ -112,7 +112,7 @@ async function sortInputs(inputs: readonly InputPath[], formats: readonly Format
   };
   const add = async (input: InputPath) => {
     const { path, inFolder } = input;
-    const bytes = readInputFileOrPipe(path, BYTES_MAX);
+    const bytes = readInputFileOrStdin(path, BYTES_MAX);
     heads.set(input, bytes.toString("utf8", 0, HEAD_LENGTH));
     const digest = createHash("sha256").update(bytes).digest("hex");
     const namedDigest = `${digest} ${basename(path)}`;

@@ -4,11 +4,11 @@ import { ESTATE_MARK, isRealNamesFileText } from "../scenario/real-names.ts";
 import { decodeText } from "../text/decode.ts";
 import { UsageError } from "../usage-error.ts";
 import { csvTable } from "./files/csv-table.ts";
-import { jsonInputs } from "./files/documents.ts";
+import { parseJsonDocuments } from "./files/documents.ts";
 import type { InputPath } from "./files/folders.ts";
 import { type Listing, listingOf } from "./files/listing.ts";
 import { forDisplay, type InputTable, type IsHeader } from "./files/table.ts";
-import { isClearlyJson, kubernetesKindsIn, syntaxOf, withoutWrapping } from "./files/text-syntax.ts";
+import { cleanExportText, isClearlyJson, kubernetesKindsIn, syntaxOf } from "./files/text-syntax.ts";
 import { readWorkbook } from "./files/workbook.ts";
 import { yamlDocuments } from "./files/yaml-documents.ts";
 import type { Format } from "./formats/format.ts";
@@ -25,7 +25,7 @@ export interface KnownContent {
  * The result of identifying an input file: recognized contents, an empty list, a scenario that stems from an
  * earlier import, or an unsupported file.
  */
-export type Recognition =
+export type FileRecognition =
   /** `otherSheets` names the sheets of a workbook that no format receives. */
   | { readonly is: "known"; readonly contents: KnownContent[]; readonly otherSheets: string[] }
   | { readonly is: "empty list"; readonly listing: Listing }
@@ -66,7 +66,7 @@ export async function recognizeInputFile(
   input: InputPath,
   bytes: Buffer,
   formats: readonly Format[],
-): Promise<Recognition> {
+): Promise<FileRecognition> {
   const file = input.path;
   const formatOf = (table: Pick<InputTable, "file" | "sheet" | "header">) =>
     formats.find((format) => format.knowsTable?.(table));
@@ -99,11 +99,11 @@ export async function recognizeInputFile(
       : { is: "unsupported", why: NO_TABLE };
   }
 
-  const text = withoutWrapping(decodeText(bytes));
+  const text = cleanExportText(decodeText(bytes));
   if (text.trim() === "") return { is: "unsupported", why: "the file is empty" };
   if (isRealNamesFileText(text)) return { is: "own output" };
   if (isClearlyJson(text))
-    return recognizeListing(listingOf(file, text, jsonInputs(file, text)), "JSON", formats);
+    return recognizeListing(listingOf(file, text, parseJsonDocuments(file, text)), "JSON", formats);
   const syntax = syntaxOf(text);
   if (syntax === "yaml" && isOwnOutput(text)) return { is: "own output" };
   // Tables come first, because a title such as "Exported: Monday" above the header looks like YAML.
@@ -116,7 +116,7 @@ export async function recognizeInputFile(
   if (contents.length > 0) return { is: "known", contents, otherSheets: [] };
   switch (syntax) {
     case "json":
-      return recognizeListing(listingOf(file, text, jsonInputs(file, text)), "JSON", formats);
+      return recognizeListing(listingOf(file, text, parseJsonDocuments(file, text)), "JSON", formats);
     case "yaml": {
       const read = (): Listing => listingOf(file, text, yamlDocuments(file, text));
       // Support bundles consist mostly of kinds that no format reads, and parsing them would take minutes.
@@ -138,7 +138,7 @@ export async function recognizeInputFile(
   }
 }
 
-function recognizeListing(listing: Listing, syntax: string, formats: readonly Format[]): Recognition {
+function recognizeListing(listing: Listing, syntax: string, formats: readonly Format[]): FileRecognition {
   if (listing.items.length === 0) return { is: "empty list", listing };
   const format = formats.find((candidate) => candidate.knowsListing?.(listing));
   if (format === undefined) return unsupportedListing(listing, () => listing, syntax, formats);
@@ -150,7 +150,7 @@ function unsupportedListing(
   read: () => Listing,
   syntax: string,
   formats: readonly Format[],
-): Recognition {
+): FileRecognition {
   const format = formats.find(({ isCompanion }) =>
     outline.items.some((item) => isCompanion?.(item, outline)),
   );

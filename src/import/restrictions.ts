@@ -4,11 +4,11 @@
  */
 import type { CheckName } from "../catalog/checks/index.ts";
 import type { HostRefusal } from "../catalog/checks/refusal.ts";
-import type { HostLimit, InventoryCluster, InventoryHost, Vm } from "./inventory.ts";
+import type { HostExclusion, InventoryCluster, InventoryHost, Vm } from "./inventory.ts";
 import type { VmFact } from "./vm-fact.ts";
 
 /** A condition that a host must meet to run a VM. */
-export interface HostTest {
+export interface HostRequirement {
   readonly check: CheckName;
   readonly refusal: HostRefusal;
   /**
@@ -18,7 +18,7 @@ export interface HostTest {
   readonly accepts: (host: InventoryHost) => boolean | undefined;
   /**
    * The condition under which the hosts for which `accepts` returns undefined could run the VM. See
-   * `HostLimit.unless`.
+   * `HostExclusion.unless`.
    */
   readonly unless?: string;
   /**
@@ -29,11 +29,11 @@ export interface HostTest {
    * True if a VM may keep running on a host that fails the test, for example after the host got a new taint.
    */
   readonly sparesRunningVms?: boolean;
-  readonly only?: HostLimit["only"];
+  readonly only?: HostExclusion["only"];
 }
 
 /** Keeps `vm` off the hosts of `cluster` that fail `test`. */
-export function limitHosts(cluster: InventoryCluster, vm: Vm, test: HostTest): void {
+export function limitHosts(cluster: InventoryCluster, vm: Vm, test: HostRequirement): void {
   for (const limit of limitsOf(cluster, test)) {
     const isContradicted =
       limit.unless === undefined &&
@@ -55,7 +55,7 @@ export function limitHosts(cluster: InventoryCluster, vm: Vm, test: HostTest): v
 export function limitMigration(
   cluster: InventoryCluster,
   vm: Vm,
-  test: HostTest,
+  test: HostRequirement,
   messageSuffix: string,
 ): boolean {
   const excluded = limitsOf(cluster, test).find(({ unless }) => unless === undefined)?.excluded;
@@ -70,7 +70,7 @@ export function limitMigration(
  * Returns the limits that `test` produces in a cluster: one for the hosts that fail it, and one for the
  * undecided hosts. The result is cached, because thousands of VMs can have the same test.
  */
-function limitsOf({ hosts, facts }: InventoryCluster, test: HostTest): readonly HostLimit[] {
+function limitsOf({ hosts, facts }: InventoryCluster, test: HostRequirement): readonly HostExclusion[] {
   const { check, refusal, accepts, unless, only, key = "" } = test;
   const identity = `${check}\n${refusal.singular}\n${key}`;
   const known = facts.limits.get(identity);

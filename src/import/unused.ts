@@ -10,7 +10,7 @@ import { pluralize } from "../text/format/format.ts";
 import { joined } from "../text/format/joined.ts";
 import { nameList } from "../text/format/name-list.ts";
 import { isPagingKey } from "../text/json/paging.ts";
-import { shortened } from "../text/visible.ts";
+import { escapeAndTruncate } from "../text/visible.ts";
 import { kindOfItem, type Listing, schemasOf } from "./files/listing.ts";
 import { incompleteLists, type ListingPage } from "./files/pages.ts";
 import { normalizeHeading } from "./files/table.ts";
@@ -120,7 +120,7 @@ export function notesOnUnusedParts(
       return isAnonymous
         ? count
         : `${count} (${nameList(
-            names.map((name) => shortened(name, NAME_MAX)),
+            names.map((name) => escapeAndTruncate(name, NAME_MAX)),
             limit,
           )})`;
     });

@@ -11,7 +11,7 @@
 
 import { Arena, type ArenaSnapshot } from "./arena.ts";
 import { Journal, Savepoints } from "./journal.ts";
-import { Times } from "./times.ts";
+import { JournaledTimes } from "./times.ts";
 
 /** A copy of all state arrays at one moment. It can be restored any number of times. */
 export type Snapshot = readonly [short: ArenaSnapshot, long: ArenaSnapshot];
@@ -73,8 +73,8 @@ export class StateArrays {
    * Allocates an array of `n` time values as simulation state. Writes go to an undo log, so a savepoint
    * (`mark`) does not copy the array.
    */
-  times(n: number, initial = 0): Times {
-    return new Times(this.journal(n), initial);
+  times(n: number, initial = 0): JournaledTimes {
+    return new JournaledTimes(this.journal(n), initial);
   }
 
   /**

@@ -91,13 +91,16 @@ function mixedHazard({ parts, table }: Distribution, age: number): number {
 }
 
 /** Returns P(lifetime <= `age`) for any distribution and a positive `age`. */
-export function chanceWithin(d: Distribution, age: number): number {
+export function cumulativeProbability(d: Distribution, age: number): number {
   const { kind, a, b, table, parts } = d;
   if (kind === FIXED || (b === 0 && (kind === UNIFORM || kind === LOGNORMAL))) return Number(a <= age);
   if (kind === UNIFORM) return Math.min(1, Math.max(0, (age - a) / b));
   if (kind === EMPIRICAL) return table.filter((value) => value <= age).length / table.length;
   if (kind !== MIXTURE) return -expm1(logSurvival(d, age));
-  return parts.reduce((sum, part, i) => sum + (table[i] - (table[i - 1] ?? 0)) * chanceWithin(part, age), 0);
+  return parts.reduce(
+    (sum, part, i) => sum + (table[i] - (table[i - 1] ?? 0)) * cumulativeProbability(part, age),
+    0,
+  );
 }
 
 /** Returns the logarithm of P(lifetime > `age`). */

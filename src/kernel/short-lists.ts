@@ -8,7 +8,7 @@ import type { StateArrays } from "./arrays.ts";
 import type { Journal } from "./journal.ts";
 import { NONE } from "./none.ts";
 
-export class ShortLists {
+export class SortedListSet {
   private readonly heads: Int32Array;
   private readonly links: Int32Array;
   private readonly counts: Int32Array;

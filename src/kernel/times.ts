@@ -1,7 +1,7 @@
 /** A large array of times, in seconds, that records each write in an undo log automatically. */
 import type { Journal } from "./journal.ts";
 
-export class Times {
+export class JournaledTimes {
   private readonly journal: Journal;
   private readonly values: Float64Array;
 

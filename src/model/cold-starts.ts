@@ -10,7 +10,10 @@ import { transitiveDependencies } from "./structure/terms.ts";
  * start, with no delay and a chance below 1. It must belong to a service, or to a domain whose start takes
  * time.
  */
-export function isFailedColdStart({ domains }: Model, { owner, subject, atStart }: FailureProcess): boolean {
+export function isForceableColdStartFailure(
+  { domains }: Model,
+  { owner, subject, atStart }: FailureProcess,
+): boolean {
   if (atStart === undefined || atStart.after !== undefined || atStart.chance === 1) return false;
   const start = owner === "domain" ? domains[subject].start : undefined;
   return owner === "service" || (start !== undefined && mean(start) > 0);

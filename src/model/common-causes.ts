@@ -23,7 +23,7 @@ export interface CommonCause {
    * failures occur immediately.
    */
   readonly spread?: Distribution;
-  readonly trigger?: Trigger;
+  readonly trigger?: CascadeTrigger;
 }
 
 /**
@@ -55,7 +55,7 @@ export interface JointFailure {
  * went down with the trigger, such as a host that lost power in the same outage. Pending failures are
  * canceled once all triggering components are back up.
  */
-export interface Trigger {
+export interface CascadeTrigger {
   readonly owner: "host" | "instance" | "domain";
   readonly subjects: readonly number[];
   /**

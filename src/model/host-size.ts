@@ -19,7 +19,7 @@ export function minimumHostOf(
   return { threads: needsHostThreads ? cpu : 0, memory: needsHostMemory ? memory : 0 };
 }
 
-export function sizeRefusal(host: HostSize, minimum: HostSize): PlacementRefusal | undefined {
+export function hostSizeRefusal(host: HostSize, minimum: HostSize): PlacementRefusal | undefined {
   if (host.threads < minimum.threads) return "too few threads";
   return host.memory < minimum.memory ? "too little memory" : undefined;
 }

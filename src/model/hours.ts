@@ -69,7 +69,7 @@ export function secondsWithinHours(hours: Hours | undefined, from: number, to: n
 /**
  * Returns the intervals between `from` and `to` that lie within `hours`, in order. All times are in seconds.
  */
-export function openSpans(hours: Hours | undefined, from: number, to: number): [number, number][] {
+export function intervalsWithinHours(hours: Hours | undefined, from: number, to: number): [number, number][] {
   if (hours === undefined) return to > from ? [[from, to]] : [];
   const spans: [number, number][] = [];
   for (let monday = from - (from % WEEK); monday < to; monday += WEEK)

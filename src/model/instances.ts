@@ -166,7 +166,7 @@ export interface ReplicaVariant extends Partial<Pick<InstanceGroup, "reservedCpu
 }
 
 /** Returns the settings that apply to one instance of `group`. */
-export function withVariant(group: InstanceGroup, variant: ReplicaVariant | undefined): InstanceGroup {
+export function withReplicaVariant(group: InstanceGroup, variant: ReplicaVariant | undefined): InstanceGroup {
   if (variant === undefined) return group;
   return { ...group, ...variant, workload: { ...(group.workload as Workload), ...variant.workload } };
 }
@@ -175,7 +175,7 @@ export function withVariant(group: InstanceGroup, variant: ReplicaVariant | unde
  * Returns the probability that a start gets stuck. If `ofTimeout` is true, only the start failures that
  * follow a disk timeout count. Otherwise, only those that can follow any crash count.
  */
-export function stuckChance(startFailures: InstanceGroup["startFailures"], ofTimeout = false): number {
+export function stuckStartChance(startFailures: InstanceGroup["startFailures"], ofTimeout = false): number {
   return startFailures.reduce(
     (stuck, { chance, isAfterDiskTimeout = false }) =>
       isAfterDiskTimeout === ofTimeout ? stuck + (1 - stuck) * chance : stuck,
@@ -190,7 +190,7 @@ export function stuckChance(startFailures: InstanceGroup["startFailures"], ofTim
 const CORE_UNITS = 2 ** 16;
 
 /** Returns the cores that `policy` counts for an instance of `group` when it compares hosts. */
-export function placedCpuOf({ cpu, demand }: InstanceGroup, policy: PlacementPolicy): number {
+export function placementCpuOf({ cpu, demand }: InstanceGroup, policy: PlacementPolicy): number {
   if (!policy.countsDemand) return cpu;
   const peak = Math.min(1, demand.mean * (1 + demand.daily));
   return Math.round(cpu * peak * CORE_UNITS) / CORE_UNITS;

@@ -34,7 +34,7 @@ export interface MachineHealthCheck {
   /** The time for which a node must be NotReady before its machine is replaced, in seconds. */
   readonly timeout: number;
   /** No machine is replaced while more than this many are unhealthy. */
-  readonly maxUnhealthy: PodAmount;
+  readonly maxUnhealthy: CountOrShare;
   /** The time after which the drain of the old machine is given up, in seconds, or Infinity. */
   readonly drainTimeout: number;
   /** The time from deleting the old VM until the new one is powered on, in seconds. */
@@ -71,13 +71,13 @@ export interface KubernetesSettings {
 }
 
 /** A number of pods or machines, either absolute or as a fraction of all of them. */
-export type PodAmount = { readonly count: number } | { readonly share: number };
+export type CountOrShare = { readonly count: number } | { readonly share: number };
 
 /** The tolerance for rounding errors when a fraction is converted to a whole number. */
 const ROUNDING = 1e-9;
 
 /** Returns `amount` as a whole number out of `total`. A fraction is rounded in the given `direction`. */
-export function resolvePodAmount(amount: PodAmount, total: number, direction: "up" | "down"): number {
+export function resolveCountOrShare(amount: CountOrShare, total: number, direction: "up" | "down"): number {
   if ("count" in amount) return amount.count;
   const exact = amount.share * total;
   return direction === "up" ? Math.max(0, Math.ceil(exact - ROUNDING)) : Math.floor(exact + ROUNDING);

@@ -3,13 +3,13 @@
  * cache miss for each list. List `i` runs from `items[start[i]]` up to, but not including, `items[start[i +
  * 1]]`.
  */
-export interface Lists {
+export interface PackedLists {
   readonly start: Int32Array;
   readonly items: Int32Array;
 }
 
-/** Packs an array of arrays into `Lists`. */
-export function flatten(lists: readonly (readonly number[])[]): Lists {
+/** Packs an array of arrays into `PackedLists`. */
+export function packLists(lists: readonly (readonly number[])[]): PackedLists {
   const start = new Int32Array(lists.length + 1);
   lists.forEach((list, index) => {
     start[index + 1] = start[index] + list.length;
@@ -18,7 +18,7 @@ export function flatten(lists: readonly (readonly number[])[]): Lists {
 }
 
 /** Returns, for each position in `items`, the index of the list that contains it. */
-export function ownersOf({ start, items }: Lists): Int32Array {
+export function listIndexByPosition({ start, items }: PackedLists): Int32Array {
   const owners = new Int32Array(items.length);
   for (let list = 0; list + 1 < start.length; list++) owners.fill(list, start[list], start[list + 1]);
   return owners;
@@ -28,7 +28,7 @@ export function ownersOf({ start, items }: Lists): Int32Array {
  * Groups positions by key. Returns `count` lists, where list `k` holds the positions in `keys` that have the
  * value `k`. Negative keys are skipped.
  */
-export function listsBy(count: number, keys: readonly number[] | Int32Array): Lists {
+export function groupPositionsByKey(count: number, keys: readonly number[] | Int32Array): PackedLists {
   const start = new Int32Array(count + 1);
   for (const key of keys) if (key >= 0) start[key + 1]++;
   for (let list = 0; list < count; list++) start[list + 1] += start[list];

@@ -6,7 +6,7 @@ import type { Part } from "./services.ts";
  * The role of the unresponsive member that stalls a quorum group: the leader, a follower that is needed for a
  * majority, or any member that blocks its clients.
  */
-export type SilentVoter = "leader" | "follower" | "member";
+export type UnresponsiveMemberRole = "leader" | "follower" | "member";
 
 export interface Quorum {
   readonly name: string;

@@ -12,7 +12,7 @@ export const FAILOVER_MANAGERS = ["generic", "patroni", "cloudnative-pg"] as con
 export type FailoverManager = (typeof FAILOVER_MANAGERS)[number];
 
 /** The rules by which a failover manager differs from the generic one. */
-export interface ManagerPolicy {
+export interface FailoverManagerPolicy {
   /** Whether the manager requires a lock store. For pods, the default lock store is their cluster's API. */
   readonly needsStore?: true;
   /**
@@ -32,7 +32,7 @@ export interface ManagerPolicy {
 }
 
 /** How the primary role moves to a standby. Times are in seconds. */
-export interface Failover extends ManagerPolicy {
+export interface Failover extends FailoverManagerPolicy {
   /**
    * The time until a standby serves. It is counted from the loss of the primary or, if the failover is
    * manual, from the arrival of responders.
@@ -112,7 +112,7 @@ export const LOSSY_RECOVERIES = ["failover", "restart", "restore", "split-brain"
 export type LossyRecovery = (typeof LOSSY_RECOVERIES)[number];
 
 /** What the primary role of a service is waiting for while the service has no working primary. */
-export const ROLE_WAITS = [
+export const PRIMARY_WAIT_REASONS = [
   "failover",
   "switchover",
   "responders",
@@ -121,4 +121,4 @@ export const ROLE_WAITS = [
   "restore",
   "restart",
 ] as const;
-export type RoleWait = (typeof ROLE_WAITS)[number];
+export type PrimaryWaitReason = (typeof PRIMARY_WAIT_REASONS)[number];

@@ -6,7 +6,7 @@
  */
 import type { Model } from "./model.ts";
 
-export class SourceNumbers {
+export class FailureSourceNumbers {
   readonly firstCommonCause: number;
   readonly firstDiskLoss: number;
   readonly firstBadChange: number;
@@ -33,7 +33,7 @@ export class SourceNumbers {
 
 /**
  * Returns a name for everything that can start a failure, such as a component's failure mode, a common cause
- * or an operator error, in the order of `SourceNumbers`. Unlike the numbers, the names match across variants
+ * or an operator error, in the order of `FailureSourceNumbers`. Unlike the numbers, the names match across variants
  * of a scenario.
  */
 export function sourceNames(model: Model): string[] {

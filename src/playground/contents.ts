@@ -22,7 +22,7 @@ export interface InitialView {
   readonly warning?: string;
 }
 
-export interface Contents {
+export interface PlaygroundPageData {
   readonly openings: readonly InitialView[];
   /** The bundled source code of worker.ts. */
   readonly worker: string;

@@ -1,10 +1,10 @@
 import { renderToString } from "preact-render-to-string";
 import { contentSecurityHash, readBundle } from "../report/bundles.ts";
-import { THEME } from "../report/charts/theme.ts";
-import { escaped } from "../report/svg/xml.ts";
+import { THEME_CSS } from "../report/charts/theme.ts";
+import { escapeXml } from "../report/svg/xml.ts";
 import { Picture } from "../report/topology/picture.tsx";
 import type { SiteSnapshot } from "../report/topology/snapshot.ts";
-import type { Contents, InitialView } from "./contents.ts";
+import type { InitialView, PlaygroundPageData } from "./contents.ts";
 import { Services, Title, Warning } from "./services.tsx";
 
 const NOTICE = `quorate: Apache License 2.0. Comlink, (c) Google Inc.: Apache License 2.0.
@@ -18,9 +18,9 @@ freely granted, provided that this notice is preserved.`;
  * static snapshot of the first. The same input always produces the same bytes.
  */
 export function playPage(openings: readonly InitialView[], still: SiteSnapshot, version: string): string {
-  const style = THEME + readBundle("main.css");
+  const style = THEME_CSS + readBundle("main.css");
   const script = readBundle("main.js");
-  const contents: Contents = { openings, worker: readBundle("worker.js") };
+  const contents: PlaygroundPageData = { openings, worker: readBundle("worker.js") };
   // This Content Security Policy blocks all network access and allows only the embedded script and style, so
   // names in a scenario cannot inject code.
   const policy = `default-src 'none'; script-src ${contentSecurityHash(script)}; style-src ${contentSecurityHash(style)}; worker-src blob:; base-uri 'none'; form-action 'none'`;
@@ -30,8 +30,8 @@ export function playPage(openings: readonly InitialView[], still: SiteSnapshot, 
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="generator" content="quorate ${escaped(version)}">
-<title>${escaped(still.plan.model.title)}</title>
+<meta name="generator" content="quorate ${escapeXml(version)}">
+<title>${escapeXml(still.plan.model.title)}</title>
 <style>${style}</style>
 </head>
 <body>

@@ -17,12 +17,12 @@ import type { InjectedFault } from "../analysis/interactive/injected-faults.ts";
 import { type LiveEstimate, refineEstimate } from "../analysis/interactive/live-estimate.ts";
 import { moveScenarioToPlatform, switchableClusters } from "../analysis/interactive/other-platform.ts";
 import { Recorder } from "../analysis/interactive/recorder.ts";
-import { PLATFORM_NAMES } from "../catalog/platforms/index.ts";
+import { MACHINE_PLATFORM_NAMES } from "../catalog/platforms/index.ts";
 import type { Model } from "../model/model.ts";
 import type { WrittenScenario } from "../model/uncertainty/uncertain-parameters.ts";
 import type { SamplePath } from "../runner/replay/sample-path.ts";
 import { compile } from "../scenario/compile/compile.ts";
-import { type Resolved, readScenario } from "../scenario/load/load.ts";
+import { type ResolvedScenario, readScenario } from "../scenario/load/load.ts";
 
 /** A scenario for the playground. If `platform` is set, it overrides the scenario's own platform. */
 export interface PlaygroundDesign extends WrittenScenario {
@@ -30,7 +30,7 @@ export interface PlaygroundDesign extends WrittenScenario {
 }
 
 export class PlaygroundSimulator {
-  readonly #resolved: Resolved;
+  readonly #resolved: ResolvedScenario;
   readonly #model: Model;
   readonly #leftOut: readonly string[];
   readonly #converted: readonly string[];
@@ -65,7 +65,9 @@ export class PlaygroundSimulator {
       variants: this.#resolved.variants,
       /** The other platforms on which the scenario can be tried. */
       platforms:
-        currentPlatform === undefined ? [] : PLATFORM_NAMES.filter((name) => name !== currentPlatform),
+        currentPlatform === undefined
+          ? []
+          : MACHINE_PLATFORM_NAMES.filter((name) => name !== currentPlatform),
       platform: currentPlatform,
       leftOut: this.#leftOut,
       converted: this.#converted,

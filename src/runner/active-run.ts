@@ -6,7 +6,7 @@ import { cacheSampledPlacements } from "../engine/failure-tests/sampled-placemen
 import type { PrescannedOutage } from "../engine/rare-events/outage-prescan.ts";
 import { RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
 import { shareOfTime } from "../metrics/definitions/estimators.ts";
-import { estimate } from "../metrics/estimates/estimate.ts";
+import { estimateRun } from "../metrics/estimates/estimate.ts";
 import { inputRows } from "../metrics/estimates/inputs.ts";
 import { metricRows } from "../metrics/estimates/metric-rows.ts";
 import type { Estimates, Result } from "../metrics/estimates/result.ts";
@@ -28,7 +28,7 @@ import { finishFolder } from "./finish-folder.ts";
 import { runManifest } from "./manifest.ts";
 import type { SamplingSetup } from "./method.ts";
 import type { RunnerOptions } from "./options.ts";
-import { replan } from "./pilot.ts";
+import { extendForPrecision } from "./pilot.ts";
 import {
   extendForDegradedSlos,
   extendForRecoverySlos,
@@ -39,8 +39,8 @@ import { markAsHandled } from "./pool/in-order.ts";
 import { secondsSince } from "./pool/progress.ts";
 import { replicate } from "./pool/replicate.ts";
 import type { PooledRunner } from "./pool/replication-pool.ts";
-import { type DecidingEstimate, type Plan, precisionWarnings } from "./precision.ts";
-import { expectedSize, provisionalDowntimes } from "./provisional.ts";
+import { type DecidingEstimate, precisionWarnings, type RunSizePlan } from "./precision.ts";
+import { expectedReplicationCount, provisionalDowntimes } from "./provisional.ts";
 import {
   type PathRecorder,
   recordPathOnCurrentThread,
@@ -73,7 +73,7 @@ export interface PlannedRun extends CompiledScenario {
    */
   readonly prescanned?: readonly PrescannedOutage[];
   /** The initial number of replications. Undefined if the run was interrupted before that was determined. */
-  readonly plan: Plan | undefined;
+  readonly plan: RunSizePlan | undefined;
   /** The wall time spent choosing the sampling method and the number of replications, in seconds. */
   readonly pilot: number;
   /**
@@ -90,7 +90,7 @@ const LONG_REPLICATION_EVENTS = 1_000_000;
 /** A run in progress. Its creator must call `write` or `abort`. */
 export class ActiveRun {
   readonly accumulator: RunAccumulator;
-  plan: Plan | undefined;
+  plan: RunSizePlan | undefined;
   readonly #run: PlannedRun;
   readonly #layout: TableLayout;
   #tables: RunTables | undefined;
@@ -137,7 +137,7 @@ export class ActiveRun {
     const overall = (): number =>
       runs.reduce((sum, run) => sum + run.accumulator.replications, 0) /
       runs.length /
-      Math.max(...runs.map((run) => expectedSize(run.accumulator, run.plan, options.confidence)));
+      Math.max(...runs.map((run) => expectedReplicationCount(run.accumulator, run.plan, options.confidence)));
     this.plan &&= { ...this.plan, replications };
     await replicate(
       sampling.runner,
@@ -162,7 +162,7 @@ export class ActiveRun {
     if (options.signal?.aborted) return false;
     const { goal } = this.plan ?? {};
     if (goal !== undefined) this.#intervals = decidingEstimates(accumulator, goal, options.confidence);
-    this.plan &&= replan(this.plan, this.#intervals);
+    this.plan &&= extendForPrecision(this.plan, this.#intervals);
     this.plan &&= extendForDegradedSlos(this.plan, accumulator, options.confidence);
     this.plan &&= extendForRecoverySlos(this.plan, accumulator, options.confidence);
     this.plan &&= extendForUnforcedYears(this.plan, accumulator, options.confidence);
@@ -193,7 +193,7 @@ export class ActiveRun {
       ),
     );
     const worst = folder === undefined ? undefined : await this.#startWorstCase(folder);
-    const estimates = estimate(accumulator, options.confidence);
+    const estimates = estimateRun(accumulator, options.confidence);
     const years = () => (model.isMetricsOnly ? [] : yearRows(accumulator, options.confidence));
     const written =
       folder === undefined ? {} : await writeEstimates(estimates, years(), model, folder, this.#layout);

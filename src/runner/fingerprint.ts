@@ -7,7 +7,7 @@ import { sha256 } from "../storage/sha256.ts";
 const TEXT_MAX = 200;
 
 /** Reduces plain data to a short string, its fingerprint. Equal data yields equal fingerprints. */
-export class Fingerprint {
+export class Fingerprinter {
   /**
    * The unrounded mean of each duration that `#rounded` has described, in seconds, in the order encountered.
    */

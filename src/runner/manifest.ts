@@ -2,7 +2,7 @@
 
 import type { RunAccumulator } from "../metrics/accumulators/run-accumulator.ts";
 import { costTotals } from "../metrics/definitions/cost.ts";
-import type { Threshold } from "../metrics/definitions/service/thresholds.ts";
+import type { SloWithVerdict } from "../metrics/definitions/service/thresholds.ts";
 import { causeWarnings } from "../metrics/estimates/cause-warnings.ts";
 import { maintenanceWarnings } from "../metrics/estimates/maintenance-warnings.ts";
 import { manifestHead, type RunManifest } from "../metrics/estimates/manifest.ts";
@@ -14,12 +14,12 @@ import type { Cost } from "../model/cost.ts";
 import { isScriptOnly } from "../model/injection/without-random-faults.ts";
 import type { Model } from "../model/model.ts";
 import { singlePointWarnings } from "../warnings/single-points/single-point-warnings.ts";
-import { callWarnings } from "../warnings/uncertain-calls.ts";
+import { keyServiceCallWarnings } from "../warnings/uncertain-calls.ts";
 import { siteCapacity } from "../warnings/unequal-capacity.ts";
 import { toWarning, type Warning } from "../warnings/warning.ts";
 import type { RunnerOptions } from "./options.ts";
 import { reportedServices } from "./pilot.ts";
-import { decidingService, type Plan, type PrecisionGoal, precisionReached } from "./precision.ts";
+import { decidingService, type PrecisionGoal, precisionReached, type RunSizePlan } from "./precision.ts";
 import { manifestScenarioOf, type RunScenario } from "./stored/scenario.ts";
 
 /** The outcome of a run apart from its estimates. */
@@ -30,7 +30,7 @@ interface RunDetails extends Pick<RunManifest, "replications" | "tables" | "timi
   readonly plainBecause: string | undefined;
   readonly isUnprobed?: true;
   /** The planned size of the run. Undefined if the run was interrupted before its size was determined. */
-  readonly plan: Plan | undefined;
+  readonly plan: RunSizePlan | undefined;
 }
 
 /**
@@ -92,7 +92,7 @@ export function runManifest(
       ...(scenario.gaps?.() ?? []),
       ...(isScripted
         ? []
-        : callWarnings(
+        : keyServiceCallWarnings(
             model,
             services.map(({ metrics }) => metrics.downtime_per_year.estimate),
             scenario.imported,
@@ -131,7 +131,7 @@ function firstOutages({ model, services }: RunAccumulator): RunManifest["happene
  */
 function stoppingRuleOf(
   { precision, maximum, events }: PrecisionGoal,
-  plan: Plan,
+  plan: RunSizePlan,
   estimates: Estimates["services"],
 ): RunManifest["method"] {
   return {
@@ -173,7 +173,7 @@ export function roundShare(share: number): number {
 }
 
 /** Returns the reason for the verdict on an SLO, as a sentence. */
-export function reasonSentence(service: ServiceResult, threshold: Threshold): string {
+export function verdictReasonSentence(service: ServiceResult, threshold: SloWithVerdict): string {
   const { clause } = verdictReason(service, threshold);
   return `${clause[0].toUpperCase()}${clause.slice(1)}.`;
 }
@@ -197,7 +197,7 @@ function objectivesOf(service: ServiceResult): RunManifest["objectives"] {
       ...(recovery !== undefined && { [`${recovery.kind}_s`]: recovery.limit }),
       ...((budget !== undefined || recovery !== undefined || measure === "degraded") && { name: words }),
       verdict,
-      reason: reasonSentence(service, threshold),
+      reason: verdictReasonSentence(service, threshold),
     };
   });
 }

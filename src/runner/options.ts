@@ -1,5 +1,5 @@
-import type { Request } from "./checkpoints/request.ts";
-import type { Method } from "./method.ts";
+import type { StoredRequest } from "./checkpoints/request.ts";
+import type { SamplingMethod } from "./method.ts";
 import type { Progress } from "./pool/progress.ts";
 import type { PooledRunner } from "./pool/replication-pool.ts";
 import type { PrecisionGoal } from "./precision.ts";
@@ -10,7 +10,7 @@ export interface RunnerOptions {
   /** A fixed number of replications, or a precision goal. The default is `DEFAULT_PRECISION_GOAL`. */
   readonly replications?: number | PrecisionGoal;
   /** The sampling method: importance sampling ("forced", the default) or plain Monte Carlo ("plain"). */
-  readonly method?: Method;
+  readonly method?: SamplingMethod;
   /** The two-sided confidence level of all intervals, between 0 and 1. */
   readonly confidence: number;
   /** The maximum number of worker threads. */
@@ -46,7 +46,7 @@ export interface RunnerOptions {
    */
   readonly resumes?: boolean;
   /** The options that decide the exit code. The runner only stores them, for `resume`. */
-  readonly checks?: Pick<Request, "fail_on" | "gate">;
+  readonly checks?: Pick<StoredRequest, "fail_on" | "gate">;
   readonly onProgress?: (progress: Progress) => void;
 }
 

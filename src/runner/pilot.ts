@@ -17,12 +17,12 @@ import { type ReplicateOptions, replicate } from "./pool/replicate.ts";
 import {
   DEFAULT_PRECISION_GOAL,
   type DecidingEstimate,
-  extrapolatedNeed,
   isDefaultGoal,
-  type Plan,
   type PrecisionGoal,
   precisionOf,
   precisionReached,
+  type RunSizePlan,
+  replicationsForPrecision,
   type ServicePlan,
   serviceGoals,
 } from "./precision.ts";
@@ -36,7 +36,7 @@ export const FIRST_PILOT_REPLICATION = 1_000_000_000;
  * The maximum factor by which one extension multiplies a run's replications, because the estimate so far may
  * rest on a single outage.
  */
-export const GROWTH_MAX = 3;
+export const RUN_GROWTH_FACTOR_MAX = 3;
 
 interface PilotOptions extends ReplicateOptions {
   /**
@@ -54,7 +54,7 @@ export async function planReplications(
   goal: PrecisionGoal,
   confidence: number,
   options: PilotOptions = {},
-): Promise<Plan | undefined> {
+): Promise<RunSizePlan | undefined> {
   const accumulator = new RunAccumulator(model);
   const cap = Math.floor(goal.maximum / 4);
   for (let size = nextPilotSize(0, cap); size !== undefined; size = nextPilotSize(size, cap)) {
@@ -88,12 +88,12 @@ export async function planReplications(
  * has more replications if the estimates miss the precision goal and the run is below its maximum size.
  * `shares` holds the estimated unavailability of each service.
  */
-export function replan(previous: Plan, shares: readonly DecidingEstimate[]): Plan {
+export function extendForPrecision(previous: RunSizePlan, shares: readonly DecidingEstimate[]): RunSizePlan {
   if (previous.goal === undefined) return previous;
   const { maximum } = previous.goal;
   const done = previous.replications;
   const needed = serviceGoals(previous.goal, shares.length).map(({ index, precision }) =>
-    shares[index].exemption ? 1 : extrapolatedNeed(done, precisionOf(shares[index]), precision),
+    shares[index].exemption ? 1 : replicationsForPrecision(done, precisionOf(shares[index]), precision),
   );
   const services = previous.services.map(({ service, precision }, i): ServicePlan => {
     return {
@@ -103,7 +103,11 @@ export function replan(previous: Plan, shares: readonly DecidingEstimate[]): Pla
     };
   });
   const { step = 1 } = previous;
-  const wanted = Math.min(step * Math.ceil(Math.max(...needed) / step), GROWTH_MAX * done, maximum);
+  const wanted = Math.min(
+    step * Math.ceil(Math.max(...needed) / step),
+    RUN_GROWTH_FACTOR_MAX * done,
+    maximum,
+  );
   return { ...previous, services, replications: Math.max(done, wanted) };
 }
 
@@ -111,13 +115,16 @@ export function replan(previous: Plan, shares: readonly DecidingEstimate[]): Pla
  * Returns the services for which a finished run reports its precision. Under the default goal, this includes
  * services that did not affect the run's size, each with the number of replications that it would need.
  */
-export function reportedServices(plan: Plan, estimates: readonly ServiceEstimates[]): readonly ServicePlan[] {
+export function reportedServices(
+  plan: RunSizePlan,
+  estimates: readonly ServiceEstimates[],
+): readonly ServicePlan[] {
   const { goal, services, replications: done } = plan;
   if (goal?.byService === undefined || !isDefaultGoal(goal)) return services;
   const { precision } = goal;
   const planned = new Map(services.map((each) => [each.service, each]));
   return estimates.map((estimate) => {
-    const needed = Math.max(1, extrapolatedNeed(done, precisionReached(estimate), precision));
+    const needed = Math.max(1, replicationsForPrecision(done, precisionReached(estimate), precision));
     const replications = needed <= DEFAULT_PRECISION_GOAL.maximum ? needed : undefined;
     return planned.get(estimate.name) ?? { service: estimate.name, precision, replications };
   });
@@ -128,7 +135,7 @@ export function reportedServices(plan: Plan, estimates: readonly ServiceEstimate
  * capped at `goal.maximum`. If the pilot saw too few outages of a service to estimate its need,
  * `goal.maximum` is assumed.
  */
-function planFromPilot(accumulator: RunAccumulator, goal: PrecisionGoal, confidence: number): Plan {
+function planFromPilot(accumulator: RunAccumulator, goal: PrecisionGoal, confidence: number): RunSizePlan {
   const { maximum } = goal;
   const services = serviceGoals(goal, accumulator.services.length).map(
     ({ index, precision }): ServicePlan => {

@@ -1,6 +1,6 @@
 /** Determines the initial number of replications of a run. */
 
-import { legacyGoal } from "../compat/api/run-defaults.ts";
+import { legacyPrecisionGoal } from "../compat/api/run-defaults.ts";
 import { replicationsToSample, unfollowedEffects } from "../engine/rare-events/lasting-effects.ts";
 import { REPLICATIONS_MIN } from "../engine/rare-events/tuning.ts";
 import { Exceedances } from "../metrics/accumulators/exceedances.ts";
@@ -25,15 +25,15 @@ import { log } from "../statistics/numerics/elementary.ts";
 import { SAMPLE_HALF_COUNT } from "../statistics/uncertainty/parameter-samples.ts";
 import type { SamplingSetup } from "./method.ts";
 import type { RunnerOptions } from "./options.ts";
-import { GROWTH_MAX, planReplications } from "./pilot.ts";
+import { planReplications, RUN_GROWTH_FACTOR_MAX } from "./pilot.ts";
 import { secondsSince } from "./pool/progress.ts";
 import {
   DEFAULT_PRECISION_GOAL,
   DEFAULT_REPLICATION_COUNT,
   forServicesWithSlo,
   isDefaultGoal,
-  type Plan,
   type PrecisionGoal,
+  type RunSizePlan,
   serviceGoals,
 } from "./precision.ts";
 
@@ -47,7 +47,7 @@ export async function initialPlan(
   sampling: SamplingSetup,
   model: Model,
   options: PlanOptions,
-): Promise<Plan | undefined> {
+): Promise<RunSizePlan | undefined> {
   const { seed, confidence, batchSize, signal, onProgress } = options;
   const size = goalOf(sampling, model, options);
   if (typeof size === "number") return { replications: size, pilotReplications: 0, services: [] };
@@ -55,13 +55,13 @@ export async function initialPlan(
   const leastReplications = leastReplicationsFor(goal, model, sampling);
   if (model.unknowns !== undefined) return withAtLeast(planOverAllSamples(goal, model), leastReplications);
   if (sampling.runner.plan !== undefined)
-    return withAtLeast(firstStage(legacyGoal(goal, model), model, sampling), leastReplications);
+    return withAtLeast(firstStage(legacyPrecisionGoal(goal, model), model, sampling), leastReplications);
   const started = performance.now();
   const plan = await planReplications(
     sampling.runner,
     summarizeModel(model),
     seed,
-    legacyGoal(goal, model),
+    legacyPrecisionGoal(goal, model),
     confidence,
     {
       batchSize,
@@ -106,7 +106,7 @@ function affordable(limit: number, events: number, { services }: Model): number 
  * Plans the first replications of a run with importance sampling. They count toward the result, and their
  * variance decides by how much the run is extended.
  */
-function firstStage(goal: PrecisionGoal, model: Model, sampling: SamplingSetup): Plan {
+function firstStage(goal: PrecisionGoal, model: Model, sampling: SamplingSetup): RunSizePlan {
   const { services } = model;
   const most = affordable(DEFAULT_PRECISION_GOAL.events, sampling.events ?? 1, model);
   const replications = Math.min(REPLICATIONS_MIN, most, goal.maximum);
@@ -128,10 +128,10 @@ function firstStage(goal: PrecisionGoal, model: Model, sampling: SamplingSetup):
  * limit.
  */
 export function extendForDegradedSlos(
-  plan: Plan,
+  plan: RunSizePlan,
   { model, services }: RunAccumulator,
   confidence: number,
-): Plan {
+): RunSizePlan {
   if (plan.goal === undefined || !isDefaultGoal(plan.goal)) return plan;
   const { maximum } = plan.goal;
   const needs = model.services.flatMap(({ degraded = 0 }, i) => {
@@ -154,7 +154,11 @@ const LOOKS = 10;
  * Triples the replications of a run with the default precision goal if an SLO verdict is undecided and rests
  * only on the years simulated without forced failures.
  */
-export function extendForUnforcedYears(plan: Plan, accumulator: RunAccumulator, confidence: number): Plan {
+export function extendForUnforcedYears(
+  plan: RunSizePlan,
+  accumulator: RunAccumulator,
+  confidence: number,
+): RunSizePlan {
   const { model, services, uncertainty, replications } = accumulator;
   if (plan.goal === undefined || !isDefaultGoal(plan.goal)) return plan;
   const options = { confidence: 1 - (1 - confidence) / LOOKS, uncertainty };
@@ -165,14 +169,18 @@ export function extendForUnforcedYears(plan: Plan, accumulator: RunAccumulator, 
     const { thresholds } = estimateService(service, services[i], unavailability, options.confidence, options);
     return thresholds.some(({ verdict, reached }) => verdict === "undecided" && isFromUnforcedYears(reached));
   });
-  return isOpen ? withAtLeast(plan, GROWTH_MAX * replications) : plan;
+  return isOpen ? withAtLeast(plan, RUN_GROWTH_FACTOR_MAX * replications) : plan;
 }
 
 /**
  * Extends a run with the default precision goal to confirm SLOs that have had no breach so far. It applies
  * only to SLOs that limit the share of breached years or windows.
  */
-export function extendForUnbreachedSlos(plan: Plan, accumulator: RunAccumulator, confidence: number): Plan {
+export function extendForUnbreachedSlos(
+  plan: RunSizePlan,
+  accumulator: RunAccumulator,
+  confidence: number,
+): RunSizePlan {
   const { model, services, uncertainty, replications } = accumulator;
   if (plan.goal === undefined || !isDefaultGoal(plan.goal)) return plan;
   const { maximum } = plan.goal;
@@ -215,10 +223,10 @@ const UNSEEN_LOSS_CHANCE = 0.01;
  * or no losses.
  */
 export function extendForRecoverySlos(
-  plan: Plan,
+  plan: RunSizePlan,
   { services, uncertainty }: RunAccumulator,
   confidence: number,
-): Plan {
+): RunSizePlan {
   const { goal, step = 1 } = plan;
   if (goal === undefined || !isDefaultGoal(goal)) return plan;
   const most = Math.min(CONFIRMATION_EFFORT * goal.maximum, DEFAULT_PRECISION_GOAL.maximum);
@@ -250,7 +258,7 @@ function needToConfirm(
 }
 
 /** Raises the replications of `plan` to `least`, as far as its goal's maximum allows. */
-function withAtLeast(plan: Plan, least: number): Plan {
+function withAtLeast(plan: RunSizePlan, least: number): RunSizePlan {
   const { goal, step = 1 } = plan;
   const wanted = Math.min(step * Math.ceil(least / step), goal?.maximum ?? 0);
   return { ...plan, replications: Math.max(plan.replications, wanted) };
@@ -281,7 +289,7 @@ function goalOf(
  * often. The first pass over the sets also serves as the pilot run, which estimates how many replications are
  * needed. That pass runs in full unless the user has set a lower maximum.
  */
-function planOverAllSamples(goal: PrecisionGoal, { services }: Model): Plan {
+function planOverAllSamples(goal: PrecisionGoal, { services }: Model): RunSizePlan {
   const maximum =
     goal.events === undefined
       ? goal.maximum

@@ -5,15 +5,15 @@ import { shareOfTime } from "../metrics/definitions/estimators.ts";
 import { hasObjective } from "../model/services.ts";
 import { scaleInterval } from "../statistics/interval.ts";
 import type { Estimate } from "../text/format/estimate.ts";
-import { flooredText } from "../text/format/floored.ts";
-import { formatRoughInterval, joinEstimateAndInterval, TIME } from "../text/format/rough.ts";
+import { flooredDowntimeText } from "../text/format/floored.ts";
+import { formatRoughInterval, joinEstimateAndInterval, TIME_SCALE } from "../text/format/rough.ts";
 import { YEAR } from "../text/units.ts";
-import { extrapolatedNeed, type Plan, precisionOf, serviceGoals } from "./precision.ts";
+import { precisionOf, type RunSizePlan, replicationsForPrecision, serviceGoals } from "./precision.ts";
 import { decidingEstimates } from "./slo-intervals.ts";
 
-export function provisionalTime(seconds: Estimate): string {
+export function formatProvisionalDowntime(seconds: Estimate): string {
   if (seconds.estimate === 0) return "none seen";
-  return `${flooredText(seconds.estimate, joinEstimateAndInterval(formatRoughInterval(seconds, TIME)))} a year`;
+  return `${flooredDowntimeText(seconds.estimate, joinEstimateAndInterval(formatRoughInterval(seconds, TIME_SCALE)))} a year`;
 }
 
 /**
@@ -33,7 +33,7 @@ export function provisionalDowntimes(runs: readonly RunAccumulator[], confidence
           shareOfTime(services[i].downtimeShares.values(), { confidence, uncertainty }),
           YEAR,
         );
-        return `  downtime of ${model.services[i].name}${runs.length > 1 ? ` in ${model.name}` : ""}: ${provisionalTime(downtime)}`;
+        return `  downtime of ${model.services[i].name}${runs.length > 1 ? ` in ${model.name}` : ""}: ${formatProvisionalDowntime(downtime)}`;
       });
   });
 }
@@ -45,9 +45,9 @@ export function provisionalDowntimes(runs: readonly RunAccumulator[], confidence
 const FORECAST_AFTER = 10;
 
 /** Predicts the total number of replications that a run will need. */
-export function expectedSize(
+export function expectedReplicationCount(
   accumulator: RunAccumulator,
-  plan: Plan | undefined,
+  plan: RunSizePlan | undefined,
   confidence: number,
 ): number {
   const { goal, replications: planned = 1 } = plan ?? {};
@@ -55,7 +55,7 @@ export function expectedSize(
   if (goal === undefined || done < FORECAST_AFTER) return planned;
   const intervals = decidingEstimates(accumulator, goal, confidence);
   const needs = serviceGoals(goal, intervals.length).map(({ index, precision }) =>
-    intervals[index].exemption ? 0 : extrapolatedNeed(done, precisionOf(intervals[index]), precision),
+    intervals[index].exemption ? 0 : replicationsForPrecision(done, precisionOf(intervals[index]), precision),
   );
   return Math.max(planned, Math.min(goal.maximum, Math.max(...needs)));
 }

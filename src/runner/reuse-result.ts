@@ -3,13 +3,13 @@
  * again.
  */
 
-import { dictionaries } from "../metrics/accumulators/row-validation.ts";
+import { nameDictionariesOf } from "../metrics/accumulators/row-validation.ts";
 import { storedRows } from "../metrics/accumulators/stored-rows.ts";
 import { rowsOf } from "../tables/batch-rows.ts";
 import type { ColumnBatch } from "../tables/table.ts";
 import { ACTIVITY, CHAINS, LOSSES, OUTAGES, PARTS } from "../tables/tables.ts";
 import type { CheckpointStore } from "./checkpoints/checkpoint-store.ts";
-import { designOf } from "./run-tables.ts";
+import { designWithResultTables } from "./run-tables.ts";
 import type { StoredRun } from "./stored/stored-run.ts";
 
 /**
@@ -23,10 +23,10 @@ export async function checkpointStoredRun(
   designIndex: number,
   { migrations, signal }: { readonly migrations: boolean; readonly signal?: AbortSignal },
 ): Promise<void> {
-  const design = { ...designOf(run.model, designIndex, migrations), plan: run.plan };
+  const design = { ...designWithResultTables(run.model, designIndex, migrations), plan: run.plan };
   const saved = checkpoints.of(design);
-  const isAmbiguous = duplicateFlags(dictionaries(run.model).parts);
-  for await (const { from, to, batches } of storedRows(run, design.tables, dictionaries(run.model))) {
+  const isAmbiguous = duplicateFlags(nameDictionariesOf(run.model).parts);
+  for await (const { from, to, batches } of storedRows(run, design.tables, nameDictionariesOf(run.model))) {
     if (signal?.aborted) break;
     const isSaved = [from, to - 1].every((replication) => saved.firstFrom(replication) === replication);
     // Result tables identify components by name, so a recorded failure is ambiguous if two components share

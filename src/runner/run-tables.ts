@@ -1,7 +1,7 @@
 /** Writes the tables that a run appends to as its replications finish. */
 
 import { join } from "node:path";
-import { dictionaries } from "../metrics/accumulators/row-validation.ts";
+import { nameDictionariesOf } from "../metrics/accumulators/row-validation.ts";
 import type { Model } from "../model/model.ts";
 import { simulatesDataLoss } from "../model/services.ts";
 import { makeFolders } from "../storage/folder/entries.ts";
@@ -25,14 +25,18 @@ import {
   UNFORCED,
   VIOLATIONS,
 } from "../tables/tables.ts";
-import type { Design } from "./checkpoints/checkpoint-store.ts";
+import type { CheckpointedDesign } from "./checkpoints/checkpoint-store.ts";
 import { incidentsWithoutRoutine } from "./routine-incidents.ts";
 
 /**
  * Returns what a run must store for `model`: the result tables to write and any filter on their rows.
  * `number` is the model's index among those that are run together.
  */
-export function designOf(model: Model, number: number, migrations: boolean): Omit<Design, "plan"> {
+export function designWithResultTables(
+  model: Model,
+  number: number,
+  migrations: boolean,
+): Omit<CheckpointedDesign, "plan"> {
   const tables: Table[] = [
     REPLICATIONS,
     ACTIVITY,
@@ -78,12 +82,12 @@ export class RunTables {
 
   /** Opens all tables in `folder`. The caller must call `close` or `abort`. */
   constructor(folder: string, model: Model, migrations: boolean, layout: TableLayout) {
-    const names = dictionaries(model);
+    const names = nameDictionariesOf(model);
     this.#folder = folder;
     this.#model = model;
     makeFolders(folder);
     try {
-      for (const table of designOf(model, 0, migrations).tables) {
+      for (const table of designWithResultTables(model, 0, migrations).tables) {
         if (!isStored(table, model)) continue;
         const writer = new TableWriter(
           join(folder, table.file),

@@ -1,16 +1,16 @@
 /** Holds the results folder, worker threads and open tables of a run, or of the runs of a comparison. */
-import { checksumsIn, variantsAmong, verifiedVariantFolder } from "../storage/folder/checksums.ts";
+import { checksumsIn, variantFoldersAmong, verifiedVariantFolder } from "../storage/folder/checksums.ts";
 import { variantFolder } from "../storage/folder/variant-folder.ts";
 import { ActiveRun, type CompiledScenario, type PlannedRun } from "./active-run.ts";
-import { Job, type Shard } from "./checkpoints/job.ts";
+import { ResumableJob, type Shard } from "./checkpoints/job.ts";
 import { type PilotWork, pilotChoiceOf } from "./checkpoints/pilot-store.ts";
-import { type Request, requestHead } from "./checkpoints/request.ts";
+import { leadingRequestFields, type StoredRequest } from "./checkpoints/request.ts";
 import { chooseSampling, type SamplingSetup } from "./method.ts";
 import type { MultiRunOptions, RunnerOptions } from "./options.ts";
 import { withBranches } from "./pool/branches.ts";
 import { ReplicationPool } from "./pool/replication-pool.ts";
 import { checkpointStoredRun } from "./reuse-result.ts";
-import { designOf } from "./run-tables.ts";
+import { designWithResultTables } from "./run-tables.ts";
 import { readStoredRun } from "./stored/stored-run.ts";
 
 type SessionOptions = MultiRunOptions & { readonly part?: Shard };
@@ -22,7 +22,7 @@ type RunnerSource = Pick<ReplicationPool, "runner">;
  */
 export class RunSession {
   /** The job that manages the results folder. Undefined if nothing is written. */
-  readonly job: Job | undefined;
+  readonly job: ResumableJob | undefined;
   readonly #designs: readonly CompiledScenario[];
   /** The names of the variants' subfolders. Empty for a single run. */
   readonly #variants: readonly string[];
@@ -31,7 +31,7 @@ export class RunSession {
   #pool: ReplicationPool | undefined;
 
   private constructor(
-    job: Job | undefined,
+    job: ResumableJob | undefined,
     designs: readonly CompiledScenario[],
     variants: readonly string[],
     options: SessionOptions,
@@ -51,7 +51,11 @@ export class RunSession {
     const { folder } = options;
     if (folder === undefined) return new RunSession(undefined, designs, [], options);
     const variants = command === "run" ? [] : designs.map(({ model }) => variantFolder(model.name));
-    const job = await Job.open(requestOf(command, designs, options), { ...options, folder, variants });
+    const job = await ResumableJob.open(requestOf(command, designs, options), {
+      ...options,
+      folder,
+      variants,
+    });
     return new RunSession(job, designs, variants, options);
   }
 
@@ -95,7 +99,7 @@ export class RunSession {
       const runner = plan === undefined ? runners[i] : withBranches(runners[i], plan);
       return {
         ...findings,
-        runner: this.job?.withCheckpoints(runner, designOf(models[i], i, migrations)) ?? runner,
+        runner: this.job?.withCheckpoints(runner, designWithResultTables(models[i], i, migrations)) ?? runner,
       };
     });
   }
@@ -110,7 +114,7 @@ export class RunSession {
     return run;
   }
 
-  /** Records `error` as the reason why the session failed. See `Job.fail`. */
+  /** Records `error` as the reason why the session failed. See `ResumableJob.fail`. */
   fail(error: unknown): void {
     this.job?.fail(error);
   }
@@ -142,7 +146,7 @@ export class RunSession {
  */
 function earlierRuns(folder: string, variants: readonly string[]): [number, string][] {
   if (variants.length === 0) return [[0, folder]];
-  const stored = variantsAmong(checksumsIn(folder).keys());
+  const stored = variantFoldersAmong(checksumsIn(folder).keys());
   return variants.flatMap((name, i) =>
     stored.includes(name) ? [[i, verifiedVariantFolder(folder, name)]] : [],
   );
@@ -150,7 +154,7 @@ function earlierRuns(folder: string, variants: readonly string[]): [number, stri
 
 /** Returns the contents of request.json for simulating `designs`. */
 export function requestOf(
-  command: Request["command"],
+  command: StoredRequest["command"],
   designs: readonly CompiledScenario[],
   {
     version,
@@ -161,10 +165,10 @@ export function requestOf(
     replications,
     checks,
   }: Omit<RunnerOptions, "onProgress">,
-): Request {
+): StoredRequest {
   const scenarios = designs.map(({ scenario }) => scenario);
   return {
-    ...requestHead(version, command, scenarios),
+    ...leadingRequestFields(version, command, scenarios),
     seed,
     method,
     migrations,

@@ -8,7 +8,7 @@ import type { Exceedances } from "../metrics/accumulators/exceedances.ts";
 import type { RunAccumulator } from "../metrics/accumulators/run-accumulator.ts";
 import { exceedancePseudoValues, pooledChance } from "../metrics/definitions/service/exceedance-chance.ts";
 import {
-  unavailabilitiesOf,
+  unavailabilitiesOfRun,
   unavailabilitiesWithSamplingError,
 } from "../metrics/definitions/service/unavailability.ts";
 import { hasObjective, ownLongRunObjective } from "../model/services.ts";
@@ -41,7 +41,7 @@ function sloIntervals(accumulator: RunAccumulator, confidence: number): Deciding
   };
   const widthOf = (interval: Interval): number => precisionOf(interval) ?? Infinity;
   const totals = unavailabilitiesWithSamplingError(accumulator, confidence);
-  const widened = accumulator.uncertainty.isNone ? totals : unavailabilitiesOf(accumulator, confidence);
+  const widened = accumulator.uncertainty.isNone ? totals : unavailabilitiesOfRun(accumulator, confidence);
   const leading = [...totals.keys()]
     .sort((a, b) => totals[b].estimate - totals[a].estimate)
     .slice(0, LEADING.services)

@@ -5,7 +5,7 @@
 export { compile, compileAtChosenValues, resolveNames } from "./compile/compile.ts";
 export { type DefaultRate, defaultRates } from "./load/default-rates.ts";
 export { loadScenario, parseScenario, parseVariants, scenarioHash, scenarioNameOf } from "./load/files.ts";
-export { type FileTexts, parseRaw, type Resolved } from "./load/load.ts";
+export { type FileTexts, parseYamlMap, type ResolvedScenario } from "./load/load.ts";
 export { notesOnDefaults } from "./load/notes.ts";
 export { collectOrThrow, type Problem, problemsText, ScenarioError } from "./load/problems.ts";
 export type { ExplainedValue } from "./schema/config-node.ts";

@@ -3,20 +3,20 @@ import { ScenarioError } from "./load/problems.ts";
 import { MB, readStandardInput, readUserFile, UnreadableFileError } from "./load/read-file.ts";
 
 /** The maximum size of a scenario file, in bytes. */
-export const SCENARIO_MAX = 8 * MB;
+export const SCENARIO_BYTES_MAX = 8 * MB;
 /** The maximum size of a log or other table file, in bytes. */
-export const TABLE_MAX = 100 * MB;
+export const TABLE_FILE_BYTES_MAX = 100 * MB;
 
 /**
  * Returns the content of a file or pipe. Throws a ScenarioError if it is unreadable or larger than
  * `maxBytes`.
  */
-export function readInputFile(file: string, maxBytes = TABLE_MAX): Buffer {
+export function readInputFile(file: string, maxBytes = TABLE_FILE_BYTES_MAX): Buffer {
   return orScenarioError(file, () => readUserFile(file, maxBytes));
 }
 
 /** Like {@link readInputFile}, but the name "-" stands for standard input. */
-export function readInputFileOrPipe(file: string, maxBytes: number): Buffer {
+export function readInputFileOrStdin(file: string, maxBytes: number): Buffer {
   return file === "-"
     ? orScenarioError(file, () => readStandardInput(maxBytes))
     : readInputFile(file, maxBytes);
@@ -33,7 +33,7 @@ function orScenarioError(file: string, read: () => Buffer): Buffer {
 
 /** Returns the text of a scenario file or pipe. Throws a ScenarioError if it is unreadable or too large. */
 export function scenarioText(file: string): string {
-  const text = readInputFile(file, SCENARIO_MAX).toString();
+  const text = readInputFile(file, SCENARIO_BYTES_MAX).toString();
   for (const listener of LISTENERS) listener(file, text);
   return text;
 }

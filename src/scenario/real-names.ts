@@ -10,7 +10,7 @@ import { dirname, join } from "node:path";
 import { z } from "zod";
 import { REQUEST_FILE } from "../storage/run-folder.ts";
 import { readInputFile } from "./input-files.ts";
-import { parseRaw, type Resolved } from "./load/load.ts";
+import { parseYamlMap, type ResolvedScenario } from "./load/load.ts";
 import { ScenarioError } from "./load/problems.ts";
 import { MB } from "./load/read-file.ts";
 import { readStoredInput } from "./load/stored-inputs.ts";
@@ -74,10 +74,10 @@ const CLUSTER = z.object({
   topologyKeys: z.array(z.string()).optional(),
 });
 
-export const REAL_NAMES = z.record(z.string(), CLUSTER);
+export const REAL_NAMES_SCHEMA = z.record(z.string(), CLUSTER);
 
-const NAMES = z.object({ estate_sha256: z.string(), clusters: REAL_NAMES });
-const STORED_NAMES = z.object({ real_names: REAL_NAMES.optional() });
+const NAMES = z.object({ estate_sha256: z.string(), clusters: REAL_NAMES_SCHEMA });
+const STORED_NAMES = z.object({ real_names: REAL_NAMES_SCHEMA.optional() });
 
 export type RealHost = z.infer<typeof HOST>;
 export type RealVm = z.infer<typeof VM>;
@@ -107,7 +107,7 @@ export function isRealNamesFileText(content: string): boolean {
 }
 
 /** Returns the file name and text of the estate that a scenario is or includes, or else an empty list. */
-function estateOf({ asWritten, files }: Resolved): string[] {
+function estateOf({ asWritten, files }: ResolvedScenario): string[] {
   const texts = [...Object.entries(files), ["", asWritten.text]];
   return texts.find(([, content]) => content.includes(ESTATE_MARK)) ?? [];
 }
@@ -116,9 +116,9 @@ function estateOf({ asWritten, files }: Resolved): string[] {
  * Returns the unvalidated data of a scenario's imported estate, without the changes of any overlay. Returns
  * an empty map if the scenario has no estate.
  */
-export function importedEstateData(resolved: Resolved): RawMap {
+export function importedEstateData(resolved: ResolvedScenario): RawMap {
   const [name, estate] = estateOf(resolved);
-  return estate === undefined ? {} : parseRaw(estate, name).data;
+  return estate === undefined ? {} : parseYamlMap(estate, name).data;
 }
 
 /**
@@ -127,7 +127,7 @@ export function importedEstateData(resolved: Resolved): RawMap {
  * names file is damaged.
  */
 export function readRealNames(
-  resolved: Resolved,
+  resolved: ResolvedScenario,
   scenarioFile = resolved.asWritten.fileName,
 ): RealNames | undefined {
   const [included, estate] = estateOf(resolved);

@@ -3,15 +3,15 @@ import { checkConfidence } from "./interval.ts";
 import {
   addObservations,
   checkPositive,
-  checkSelection,
+  checkSelectionOptions,
   decisionMargin,
   defaultMaxObservationsPerDesign,
   hasEnoughObservationsToJudge,
   largestOfFirst,
   meanOfFirst,
-  nextStage,
+  nextStageSize,
   type ObservationRequest,
-  type Selection,
+  type SequentialSelection,
 } from "./selection.ts";
 
 export interface BestSelectionOptions {
@@ -28,7 +28,7 @@ export interface BestSelectionOptions {
   readonly maximum?: number;
 }
 
-export interface BestResult {
+export interface BestSelectionResult {
   /**
    * The index of the best design. If several designs remain, this is the remaining design with the lowest
    * mean.
@@ -37,17 +37,17 @@ export interface BestResult {
   /** Whether only one design remains. It stays false if `maximum` is reached first. */
   readonly decided: boolean;
   /** The result for each design, indexed by design number. */
-  readonly designs: readonly BestDesign[];
+  readonly designs: readonly BestCandidateResult[];
   /** The total number of observations, over all designs, that were used in decisions. */
   readonly observations: number;
 }
 
-export interface BestDesign {
+export interface BestCandidateResult {
   /**
    * Whether the design is still a candidate for the best ("standing"), has been ruled out ("eliminated"), or
    * was dropped because another design has identical observations ("alike").
    */
-  readonly status: BestStatus;
+  readonly status: BestCandidateStatus;
   /** The number of simulation results used to compare this candidate design with the others. */
   readonly observations: number;
   /**
@@ -57,7 +57,7 @@ export interface BestDesign {
   readonly mean: number;
 }
 
-export type BestStatus = "standing" | "eliminated" | "alike";
+export type BestCandidateStatus = "standing" | "eliminated" | "alike";
 
 /**
  * The differences between the results of two designs, paired by replication, over the replications that both
@@ -94,9 +94,9 @@ interface Pair {
  * When each design is worse than the one before, early elimination saves work. The procedure then needs an
  * eighth as many observations as it would take to observe all designs equally often.
  */
-export class BestSelection implements Selection {
+export class BestSelection implements SequentialSelection {
   readonly #samples: number[][];
-  readonly #status: BestStatus[];
+  readonly #status: BestCandidateStatus[];
   readonly #judgedBy: number[];
   readonly #indifference: number;
   /** The allowed probability that any one inferior design wrongly eliminates the best design. */
@@ -108,7 +108,7 @@ export class BestSelection implements Selection {
   /** Creates the selection procedure. Throws a RangeError if an option is out of range. */
   constructor(options: BestSelectionOptions) {
     const { designs, confidence, indifference, maximum = defaultMaxObservationsPerDesign } = options;
-    checkSelection(designs, maximum);
+    checkSelectionOptions(designs, maximum);
     checkConfidence(confidence);
     checkPositive(indifference, "the indifference");
     this.#samples = Array.from({ length: designs }, () => []);
@@ -122,7 +122,7 @@ export class BestSelection implements Selection {
   wanted(): readonly ObservationRequest[] {
     const candidates = this.#candidates();
     if (candidates.length === 1) return [];
-    const stage = nextStage(this.#observed, this.#maximum);
+    const stage = nextStageSize(this.#observed, this.#maximum);
     return candidates
       .map((design) => ({ design, count: stage - this.#sample(design).length }))
       .filter(({ count }) => count > 0);
@@ -131,24 +131,24 @@ export class BestSelection implements Selection {
   add(design: number, values: Float64Array): void {
     addObservations(this.#samples, design, values);
     for (let candidates = this.#candidates(); candidates.length > 1; candidates = this.#candidates()) {
-      const stage = nextStage(this.#observed, this.#maximum);
+      const stage = nextStageSize(this.#observed, this.#maximum);
       const complete = candidates.every((design) => this.#sample(design).length >= stage);
       if (stage === this.#observed || !complete) return;
       this.#decide(candidates, stage);
     }
   }
 
-  result(): BestResult {
+  result(): BestSelectionResult {
     const designs = this.#samples.map((sample, design) => {
       const observations = this.#judgedBy[design] as number;
       return {
-        status: this.#status[design] as BestStatus,
+        status: this.#status[design] as BestCandidateStatus,
         observations,
         mean: meanOfFirst(sample, observations),
       };
     });
     const candidates = this.#candidates();
-    const mean = (design: number) => (designs[design] as BestDesign).mean;
+    const mean = (design: number) => (designs[design] as BestCandidateResult).mean;
     return {
       selected: candidates.reduce((best, design) => (mean(design) < mean(best) ? design : best)),
       decided: candidates.length === 1,

@@ -4,15 +4,15 @@ import { momentsOf, variance } from "./moments.ts";
 import {
   addObservations,
   checkPositive,
-  checkSelection,
+  checkSelectionOptions,
   decisionMargin,
   defaultMaxObservationsPerDesign,
   hasEnoughObservationsToJudge,
   largestOfFirst,
   meanOfFirst,
-  nextStage,
+  nextStageSize,
   type ObservationRequest,
-  type Selection,
+  type SequentialSelection,
 } from "./selection.ts";
 
 export interface CheapestSelectionOptions {
@@ -40,7 +40,7 @@ export interface CheapestSelectionOptions {
   readonly isMetByZeros?: (design: number, count: number, error: number) => boolean;
 }
 
-export interface CheapestResult {
+export interface CheapestSelectionResult {
   /** The index of the cheapest design found to meet the limit, or undefined if there is none. */
   readonly selected: number | undefined;
   /**
@@ -50,17 +50,17 @@ export interface CheapestResult {
    */
   readonly decided: boolean;
   /** The result for each design, indexed by design number. */
-  readonly designs: readonly CheapestDesign[];
+  readonly designs: readonly CheapestCandidateResult[];
   /** The total number of observations, over all designs, that were used in decisions. */
   readonly observations: number;
 }
 
-export interface CheapestDesign {
+export interface CheapestCandidateResult {
   /**
    * The design's status. `dropped` means that it was not tested, because a cheaper design already meets the
    * objective.
    */
-  readonly status: CheapestStatus;
+  readonly status: CheapestCandidateStatus;
   /** The number of observations on which the design was judged. */
   readonly observations: number;
   /**
@@ -70,7 +70,7 @@ export interface CheapestDesign {
   readonly mean: number;
 }
 
-export type CheapestStatus = "meets" | "misses" | "undecided" | "dropped";
+export type CheapestCandidateStatus = "meets" | "misses" | "undecided" | "dropped";
 
 /**
  * Finds the cheapest design whose mean is at most a limit. Each design gets a sequential test against the
@@ -93,9 +93,9 @@ export type CheapestStatus = "meets" | "misses" | "undecided" | "dropped";
  * - Lognormal (sigma 1.5) outages once in 1, 10 or 50 years: 96 %, 85 % and 71 %. The procedure is unreliable
  *   for such heavy tails.
  */
-export class CheapestSelection implements Selection {
+export class CheapestSelection implements SequentialSelection {
   readonly #samples: number[][];
-  readonly #status: CheapestStatus[];
+  readonly #status: CheapestCandidateStatus[];
   readonly #judgedBy: number[];
   readonly #limit: number;
   readonly #tolerance: number;
@@ -111,7 +111,7 @@ export class CheapestSelection implements Selection {
   /** Creates the selection procedure. Throws a RangeError if an option is out of range. */
   constructor(options: CheapestSelectionOptions) {
     const { designs, limit, tolerance, confidence, maximum = defaultMaxObservationsPerDesign } = options;
-    checkSelection(designs, maximum);
+    checkSelectionOptions(designs, maximum);
     checkConfidence(confidence);
     checkPositive(tolerance, "the tolerance");
     if (!Number.isFinite(limit)) throw new RangeError(`the limit must be finite, got ${limit}`);
@@ -149,11 +149,11 @@ export class CheapestSelection implements Selection {
     if (this.#current === design) this.#current++;
   }
 
-  result(): CheapestResult {
+  result(): CheapestSelectionResult {
     const designs = this.#samples.map((sample, design) => {
       const observations = this.#judgedBy[design] as number;
       return {
-        status: this.#status[design] as CheapestStatus,
+        status: this.#status[design] as CheapestCandidateStatus,
         observations,
         mean: meanOfFirst(sample, observations),
       };
@@ -168,7 +168,7 @@ export class CheapestSelection implements Selection {
   }
 
   #nextStage(): number {
-    return nextStage(this.#judgedBy[this.#current] as number, this.#maximum);
+    return nextStageSize(this.#judgedBy[this.#current] as number, this.#maximum);
   }
 
   /**

@@ -6,7 +6,7 @@
 import { normalQuantile, studentQuantile } from "./distributions.ts";
 import { checkConfidence, type Interval } from "./interval.ts";
 import { momentsOf, variance } from "./moments.ts";
-import { scoreInterval } from "./proportion.ts";
+import { wilsonIntervalForShare } from "./proportion.ts";
 import { quantileInterval } from "./quantile-interval.ts";
 
 /**
@@ -23,7 +23,7 @@ export function clusteredProportionInterval(
   let total = 0;
   for (const count of successes) total += count;
   const share = total / (successes.length * size);
-  const interval = scoreInterval(share, effectiveSize, confidence);
+  const interval = wilsonIntervalForShare(share, effectiveSize, confidence);
   if (size === 1) return interval;
   return { ...interval, observations: successes.length, method: "Wilson score, effective sample size" };
 }
@@ -42,7 +42,7 @@ export function clusteredQuantileInterval(
 ): Interval {
   const plain = quantileInterval(values, probability, confidence);
   if (size === 1) return plain;
-  const upTo = countsUpTo(values, size, plain.estimate);
+  const upTo = countsAtMostByGroup(values, size, plain.estimate);
   const effectiveSize = effectiveSampleSize(upTo, size, confidence);
   const interval = quantileInterval(values, probability, confidence, effectiveSize);
   return { ...interval, observations: upTo.length, method: "order statistics, effective sample size" };
@@ -52,7 +52,7 @@ export function clusteredQuantileInterval(
  * Splits `values` into consecutive groups of `size` values, and returns for each group the number of values
  * at or below the threshold `level`.
  */
-export function countsUpTo(values: Float64Array, size: number, level: number): Float64Array {
+export function countsAtMostByGroup(values: Float64Array, size: number, level: number): Float64Array {
   const counts = new Float64Array(values.length / size);
   for (let i = 0; i < values.length; i++) {
     if ((values[i] as number) <= level) counts[Math.floor(i / size)]++;

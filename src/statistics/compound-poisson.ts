@@ -26,7 +26,7 @@ const NEGLIGIBLE = 1e-250;
  * observed time of `periods` periods, such as years. Counts for the same size are added together, so a
  * negative count is a correction that lowers the count for its size.
  */
-export interface ExpectedAmounts {
+export interface CompoundPoissonInput {
   readonly amounts: Float64Array;
   readonly counts: Float64Array;
   readonly periods: number;
@@ -42,7 +42,7 @@ export interface ExpectedAmounts {
  * 0 to `upTo` inclusive. The probability of larger totals is omitted.
  */
 export function compoundPoissonMasses(
-  { amounts, counts, periods, blocked }: ExpectedAmounts,
+  { amounts, counts, periods, blocked }: CompoundPoissonInput,
   upTo: number,
 ): Float64Array {
   const jumps = logGeneratingFunction(amounts, counts, periods, upTo);

@@ -5,7 +5,7 @@
  * distribution with up to a million trials.
  */
 import { exp, expm1, log } from "./numerics/elementary.ts";
-import { betaTail, type Tail } from "./numerics/incomplete-beta.ts";
+import { betaLogCdf, type LogTailFunction } from "./numerics/incomplete-beta.ts";
 import { logNormalSurvival, logUpperGamma } from "./numerics/incomplete-gamma.ts";
 import { logGamma, normalQuantile as uncheckedNormalQuantile } from "./numerics/special-functions.ts";
 
@@ -31,7 +31,7 @@ export function studentQuantile(probability: number, degreesOfFreedom: number): 
   }
   if (probability === 0.5) return 0;
   // Derive t from a beta quantile: with df degrees of freedom, df / (df + t^2) has a beta distribution.
-  const odds = betaLogOdds(2 * Math.min(probability, 1 - probability), degreesOfFreedom / 2, 0.5);
+  const odds = betaQuantileLogOdds(2 * Math.min(probability, 1 - probability), degreesOfFreedom / 2, 0.5);
   return Math.sign(probability - 0.5) * Math.sqrt(degreesOfFreedom) * exp(-odds / 2);
 }
 
@@ -71,15 +71,15 @@ export function binomialCdf(successes: number, trials: number, chance: number): 
   if (successes >= trials) return 1;
   if (chance === 0 || chance === 1) return 1 - chance;
   if (trials <= binomialExactMax)
-    return exp(betaTail(trials - successes, successes + 1)(log((1 - chance) / chance)).logShare);
+    return exp(betaLogCdf(trials - successes, successes + 1)(log((1 - chance) / chance)).logShare);
   return normalCdf((successes + 0.5 - trials * chance) / Math.sqrt(trials * chance * (1 - chance)));
 }
 
 /** Returns the log-odds log(x / (1 - x)) of the quantile x of the beta(a, b) distribution. */
-export function betaLogOdds(probability: number, a: number, b: number): number {
-  if (probability > 0.5) return -betaLogOdds(1 - probability, b, a);
+export function betaQuantileLogOdds(probability: number, a: number, b: number): number {
+  if (probability > 0.5) return -betaQuantileLogOdds(1 - probability, b, a);
   return invertTail(
-    betaTail(a, b),
+    betaLogCdf(a, b),
     probability,
     log(a / b) + normalQuantile(probability) * Math.sqrt(1 / a + 1 / b),
   );
@@ -93,7 +93,7 @@ export function betaLogOdds(probability: number, a: number, b: number): number {
 function gammaQuantile(probability: number, shape: number): number {
   const [sign, share] = probability > 0.5 ? [-1, 1 - probability] : [1, probability];
   const whole = logGamma(shape);
-  const tail: Tail = (u) => {
+  const tail: LogTailFunction = (u) => {
     const upper = logUpperGamma(shape, sign * u, whole);
     return {
       logShare: sign < 0 ? upper : log(-expm1(upper)),
@@ -111,7 +111,7 @@ const STEPS_MAX = 100;
  * Newton's method from `start`. All tail functions used here are log-concave, so the iteration converges from
  * any start.
  */
-function invertTail(tail: Tail, share: number, start: number): number {
+function invertTail(tail: LogTailFunction, share: number, start: number): number {
   let u = start;
   for (let steps = 0; steps < STEPS_MAX; steps++) {
     const { logShare, logDensity } = tail(u);

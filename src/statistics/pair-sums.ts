@@ -11,7 +11,7 @@ import { checkConfidence, clampInterval, type Interval } from "./interval.ts";
  * Running sums over replications for estimating the ratio `part` / `whole`: the sums of the parts, the
  * wholes, their squares and their products.
  */
-export interface PairSums {
+export interface ShareSums {
   /**
    * The number of replications that contribute to the ratio, that is, those whose denominator is positive.
    */
@@ -34,7 +34,7 @@ const ROUNDING = 1e-9;
  * / (whole - part)) with Student's t. It uses the same method as `shareInterval` (see there for the source),
  * but works from running sums.
  */
-export function shareIntervalFromSums(sums: PairSums, confidence: number): Interval {
+export function shareIntervalFromSums(sums: ShareSums, confidence: number): Interval {
   checkConfidence(confidence);
   const { count, part, whole } = sums;
   const rest = whole - part;

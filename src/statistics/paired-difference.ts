@@ -10,7 +10,7 @@ import { signedMeanInterval, signedMeanMargins, signedMomentsOf } from "./signed
  * Whether the second variant is better or worse than the first, where lower values are better. `alike` means
  * that the variants gave identical results in every replication.
  */
-export type Verdict = "better" | "worse" | "undecided" | "alike";
+export type PairedVerdict = "better" | "worse" | "undecided" | "alike";
 
 export interface PairedDifference {
   /**
@@ -27,7 +27,7 @@ export interface PairedDifference {
    * harm, and NaN if neither variant varies.
    */
   readonly varianceSaved: number;
-  readonly verdict: Verdict;
+  readonly verdict: PairedVerdict;
   /**
    * The total number of replications that would decide the comparison with 90 % probability if the true
    * difference equals the estimated one. This is only an order of magnitude, because the estimate is seldom
@@ -159,7 +159,7 @@ function equalDifferences(value: number, observations: number, confidence: numbe
   };
 }
 
-function verdictOn(interval: Interval, differing: number): Verdict {
+function verdictOn(interval: Interval, differing: number): PairedVerdict {
   if (differing === 0) return "alike";
   if (interval.upper < 0) return "better";
   if (interval.lower > 0) return "worse";

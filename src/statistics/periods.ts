@@ -24,7 +24,7 @@ import { logistic } from "./share.ts";
  * The simulation results needed to estimate the distribution of downtime per period. A period is a fixed
  * length of time, such as a year.
  */
-export interface PeriodData {
+export interface PeriodDowntimeData {
   /**
    * The downtime in each simulated period (such as a year), excluding the outages that importance sampling
    * produces by injecting failures. Values are grouped by replication, and all replications have the same
@@ -103,27 +103,30 @@ const METHOD = "put together from episodes as they come at random, delta method 
  * Estimates the distribution of downtime per period, such as a year, from ordinary and importance-sampled
  * outages. It provides cumulative probabilities and quantiles with confidence intervals.
  */
-export class Periods {
-  readonly #data: PeriodData;
+export class PeriodDowntimeEstimator {
+  readonly #data: PeriodDowntimeData;
   readonly #highest: number;
   readonly #shares = new Map<number, PeriodCdfs>();
   /**
    * A second estimator with a weaker blocking correction, scaled by 1 - `doubt` (its relative uncertainty).
    * The difference between the two estimators widens the confidence intervals.
    */
-  readonly #doubted: Periods | undefined;
+  readonly #doubted: PeriodDowntimeEstimator | undefined;
 
   /**
    * Creates an estimator of the distribution of downtime per period, such as per year. `highest` is the
    * largest possible downtime in one period.
    */
-  constructor(data: PeriodData, highest: number) {
+  constructor(data: PeriodDowntimeData, highest: number) {
     this.#data = data;
     this.#highest = highest;
     const { lengths, doubt = 0 } = data.episodes.blocking ?? {};
     const blocking = lengths && { lengths: lengths.map((length) => (1 - doubt) * length), doubt: 0 };
     if (doubt > 0)
-      this.#doubted = new Periods({ ...data, episodes: { ...data.episodes, blocking } }, highest);
+      this.#doubted = new PeriodDowntimeEstimator(
+        { ...data, episodes: { ...data.episodes, blocking } },
+        highest,
+      );
   }
 
   /**

@@ -9,14 +9,14 @@ import { checkConfidence, type Interval } from "./interval.ts";
  */
 export function wilsonInterval(successes: number, trials: number, confidence: number): Interval {
   checkProportion(successes, trials, confidence);
-  return scoreInterval(successes / trials, trials, confidence);
+  return wilsonIntervalForShare(successes / trials, trials, confidence);
 }
 
 /**
  * Returns Wilson's score interval for the proportion `share`. `trials` is the effective sample size, which
  * must be at least 1 but need not be an integer.
  */
-export function scoreInterval(share: number, trials: number, confidence: number): Interval {
+export function wilsonIntervalForShare(share: number, trials: number, confidence: number): Interval {
   const z = normalQuantile((1 + confidence) / 2);
   const weight = (z * z) / trials;
   const center = (share + weight / 2) / (1 + weight);

@@ -5,7 +5,7 @@
 import type { Interval, IntervalQualifier } from "./interval.ts";
 
 /** Returns whether `interval` exists and has `qualifier`. */
-export function isQualified(interval: Interval | undefined, qualifier: IntervalQualifier): boolean {
+export function hasQualifier(interval: Interval | undefined, qualifier: IntervalQualifier): boolean {
   return interval?.qualifiers?.includes(qualifier) ?? false;
 }
 

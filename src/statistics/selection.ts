@@ -8,7 +8,7 @@
  *     }
  *     selection.result();
  */
-export interface Selection {
+export interface SequentialSelection {
   /**
    * Returns the observations to make next. The list is empty once the selection is decided or the limit on
    * observations per design is reached.
@@ -50,7 +50,7 @@ export const defaultMaxObservationsPerDesign = 100_000;
  * Returns how many observations each design must have before the designs are next compared, at most
  * `maximum`. `observations` is the number at the previous comparison, or 0 at the start.
  */
-export function nextStage(observations: number, maximum: number): number {
+export function nextStageSize(observations: number, maximum: number): number {
   if (observations === 0) return Math.min(firstStage, maximum);
   return Math.min(maximum, observations + Math.max(stageMin, Math.ceil(growth * observations)));
 }
@@ -85,7 +85,7 @@ export function hasEnoughObservationsToJudge(values: readonly number[], count: n
 }
 
 /** The sample statistics from which `decisionMargin` computes its margin. */
-export interface Evidence {
+export interface ComparisonStatistics {
   /** The number of observations, at least 2. */
   readonly observations: number;
   /** The sample variance of the observations. */
@@ -118,7 +118,7 @@ export interface Evidence {
  *
  * See `BestSelection` and `CheapestSelection` for measured error rates.
  */
-export function decisionMargin(evidence: Evidence, indifference: number, error: number): number {
+export function decisionMargin(evidence: ComparisonStatistics, indifference: number, error: number): number {
   const { observations, largest } = evidence;
   const degreesOfFreedom = observations - 1;
   const h2 = degreesOfFreedom * Math.expm1((-2 * Math.log(error)) / degreesOfFreedom);
@@ -157,7 +157,7 @@ export function meanOfFirst(values: readonly number[], count: number): number {
 /**
  * Throws a RangeError unless `designs` is an integer of at least 1 and `maximum` is an integer of at least 2.
  */
-export function checkSelection(designs: number, maximum: number): void {
+export function checkSelectionOptions(designs: number, maximum: number): void {
   if (!(Number.isInteger(designs) && designs >= 1)) {
     throw new RangeError(`designs must be a whole number >= 1, got ${designs}`);
   }

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { closeSync, fsyncSync, openSync, renameSync, rmSync, writeSync } from "node:fs";
 import { dirname } from "node:path";
-import { codeOf, withFileErrorContext } from "./results-error.ts";
+import { systemErrorCode, withFileErrorContext } from "./results-error.ts";
 
 /** The size of the write buffer, in bytes. */
 const BUFFER_SIZE = 1 << 18;
@@ -116,7 +116,7 @@ export function syncFolder(folder: string): void {
       }
     } catch (error) {
       // Windows and some network file systems cannot sync a folder.
-      if (!["EISDIR", "EPERM", "EINVAL", "ENOTSUP"].includes(codeOf(error))) throw error;
+      if (!["EISDIR", "EPERM", "EINVAL", "ENOTSUP"].includes(systemErrorCode(error))) throw error;
     }
   });
 }
@@ -125,6 +125,6 @@ export function syncFolder(folder: string): void {
  * Strips the suffix that `AtomicFile` adds to a temporary file's name, which gives the file's final name. Any
  * other file name is returned unchanged.
  */
-export function finalName(name: string): string {
+export function finalNameOfTemporary(name: string): string {
   return name.replace(TEMPORARY, "");
 }

@@ -15,6 +15,6 @@ export function safeFileName(text: string): string {
 }
 
 /** Returns the default results folder for the scenario called `name`. */
-export function resultsFolder(name: string): string {
+export function defaultResultsFolder(name: string): string {
   return join("results", safeFileName(name));
 }

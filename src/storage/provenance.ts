@@ -25,13 +25,13 @@ export interface Provenance {
 /**
  * The provenance fields of run.json and request.json. Releases before 0.3.0 wrote only the package version.
  */
-export const PROVENANCE = z.object({
+export const PROVENANCE_SCHEMA = z.object({
   quorate: z.string().max(40),
   format: z.int().positive().optional(),
   engine: z.int().nonnegative().optional(),
 });
 
-export type StoredProvenance = z.infer<typeof PROVENANCE>;
+export type StoredProvenance = z.infer<typeof PROVENANCE_SCHEMA>;
 
 /** Returns the provenance that this build writes. `quorate` is the package version. */
 export function currentProvenance(quorate: string): Provenance {
@@ -63,7 +63,7 @@ export function readableProvenance(stored: StoredProvenance, path: string): Prov
  * Returns a notice that a run was produced by a different engine version, or undefined if the version
  * matches.
  */
-export function engineNotice(stored: StoredProvenance): string | undefined {
+export function engineMismatchNotice(stored: StoredProvenance): string | undefined {
   const { quorate, engine } = provenanceOf(stored);
   if (engine === ENGINE_VERSION) return undefined;
   return `This run was made by a different engine version (quorate ${quorate}, engine ${engine}; the installed engine is ${ENGINE_VERSION}).`;

@@ -14,7 +14,7 @@ import { damagedFileError } from "./results-error.ts";
  * A table or record batch that was read from a file, with one typed array per column. As in writing, null is
  * NaN in `float64` columns and -1 in `int32` and `name` columns.
  */
-export interface ReadTable<T extends Table> {
+export interface LoadedTable<T extends Table> {
   readonly rows: number;
   readonly columns: ColumnsOf<T>;
   /**
@@ -30,13 +30,16 @@ export interface ReadTable<T extends Table> {
  * columns are ignored. Rejects with a ResultsError if the file is missing, is not Arrow, or lacks a column of
  * `table`.
  */
-export async function* readInBatches<T extends Table>(path: string, table: T): AsyncGenerator<ReadTable<T>> {
+export async function* readInBatches<T extends Table>(
+  path: string,
+  table: T,
+): AsyncGenerator<LoadedTable<T>> {
   const { openTable } = await import("./table-migrations.ts");
-  const { positionOf } = await import("./table-source.ts");
+  const { columnPositionOf } = await import("./table-source.ts");
   const file = await openTable(path);
   try {
     const positions = table.columns.map(({ name, type }) =>
-      type === "float64" ? positionOf(file, name, type, "uint32") : positionOf(file, name, type),
+      type === "float64" ? columnPositionOf(file, name, type, "uint32") : columnPositionOf(file, name, type),
     );
     const metadata = Object.fromEntries(file.schema.metadata);
     let names: Record<string, readonly string[]> | undefined;
@@ -55,8 +58,8 @@ export async function* readInBatches<T extends Table>(path: string, table: T): A
 }
 
 /** Reads a whole table into memory. Rejects with the same errors as `readInBatches`. */
-export async function readTable<T extends Table>(path: string, table: T): Promise<ReadTable<T>> {
-  const batches: ReadTable<T>[] = [];
+export async function readTable<T extends Table>(path: string, table: T): Promise<LoadedTable<T>> {
+  const batches: LoadedTable<T>[] = [];
   for await (const batch of readInBatches(path, table)) batches.push(batch);
   const { rows, columns } = joinedBatches(
     batches.map((batch) => ({ table: table.name, rows: batch.rows, columns: Object.values(batch.columns) })),

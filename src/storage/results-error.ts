@@ -27,11 +27,11 @@ const REASONS: Readonly<Record<string, string>> = {
 
 /** Returns a readable description of a file system error. */
 export function describeFileError(error: unknown): string {
-  return REASONS[codeOf(error)] ?? (error instanceof Error ? error.message : String(error));
+  return REASONS[systemErrorCode(error)] ?? (error instanceof Error ? error.message : String(error));
 }
 
 /** Returns the system error code of `error`, such as `ENOENT`, or an empty string if it has none. */
-export function codeOf(error: unknown): string {
+export function systemErrorCode(error: unknown): string {
   return error instanceof Error && "code" in error ? String(error.code) : "";
 }
 
@@ -43,7 +43,7 @@ export function withFileErrorContext<T>(path: string, access: "read" | "written"
   try {
     return step();
   } catch (error) {
-    if (codeOf(error) === "") throw error;
+    if (systemErrorCode(error) === "") throw error;
     throw new ResultsError(`${path} cannot be ${access}: ${describeFileError(error)}`, { cause: error });
   }
 }

@@ -31,7 +31,7 @@ export const WORST_TIMELINE_FILE = "worst.json";
  * The file that lists the scenario files behind the results. It is written only if the folder name was chosen
  * automatically.
  */
-export const SOURCE_FILE = "source.txt";
+export const SCENARIO_PATHS_FILE = "source.txt";
 /**
  * The file to which `quorate advise` writes the scenario with the advised changes applied. `ADVISED_LOG_FILE`
  * holds a copy of the scenario's outage log, if it has one.

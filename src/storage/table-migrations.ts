@@ -8,7 +8,7 @@ import { DISPLACED_BY, PLANNED_TIMES, PREVIOUS_OUTAGE } from "../tables/schemas/
 import { DEGRADED_TIME } from "../tables/schemas/replications.ts";
 import { ACTIVITY, OUTAGES, REPLICATIONS, VERDICTS } from "../tables/tables.ts";
 import { ArrowTableFile } from "./arrow-table-file.ts";
-import { PROVENANCE, readableProvenance, STORED_FORMAT } from "./provenance.ts";
+import { PROVENANCE_SCHEMA, readableProvenance, STORED_FORMAT } from "./provenance.ts";
 import { damagedFileError } from "./results-error.ts";
 import { type TableSource, withConstantColumn, withCopiedColumn, withMetadata } from "./table-source.ts";
 import { withDowntimePerYear } from "./yearly-downtime-column.ts";
@@ -17,13 +17,13 @@ import { withDowntimePerYear } from "./yearly-downtime-column.ts";
  * The amount of simulated time in the run that a table belongs to, which is needed to upgrade some tables
  * from older formats.
  */
-export interface RunSize {
+export interface RunObservedTime {
   /** The observed time of all replications together, in seconds. */
   readonly observed: number;
 }
 
 /** Converts a table to the next stored format. `table` is its name, such as "outages". */
-type Migration = (source: TableSource, table: string, run: RunSize | undefined) => TableSource;
+type Migration = (source: TableSource, table: string, run: RunObservedTime | undefined) => TableSource;
 
 /**
  * The functions that upgrade a table by one stored format version, keyed by the version that they read. They
@@ -70,7 +70,7 @@ const MIGRATIONS: Readonly<Record<number, Migration>> = {
  * are not added to an older table. Rejects with a ResultsError if the file is missing, damaged or of a newer
  * format.
  */
-export async function openTable(path: string, run?: RunSize): Promise<TableSource> {
+export async function openTable(path: string, run?: RunObservedTime): Promise<TableSource> {
   const file = await ArrowTableFile.open(path);
   try {
     const table = file.schema.metadata.get("table") ?? "";
@@ -87,7 +87,7 @@ export async function openTable(path: string, run?: RunSize): Promise<TableSourc
 
 function formatOf({ path, schema: { metadata } }: TableSource): number {
   const format = metadata.has("format") ? Number(metadata.get("format")) : undefined;
-  const stored = PROVENANCE.safeParse({ quorate: metadata.get("version") ?? "", format });
+  const stored = PROVENANCE_SCHEMA.safeParse({ quorate: metadata.get("version") ?? "", format });
   if (!stored.success) throw damagedFileError(path, "its metadata has no valid format number");
   return readableProvenance(stored.data, path).format;
 }

@@ -42,7 +42,7 @@ export interface TableSource {
  * Returns the position of the column `name` in `source`. Throws a ResultsError if the column is missing or
  * its type is not one of `types`.
  */
-export function positionOf(source: TableSource, name: string, ...types: readonly ColumnType[]): number {
+export function columnPositionOf(source: TableSource, name: string, ...types: readonly ColumnType[]): number {
   const position = source.columns.findIndex((column) => column.name === name && types.includes(column.type));
   if (position < 0) throw damagedFileError(source.path, `it has no column "${name}" of type ${types[0]}`);
   return position;
@@ -75,7 +75,7 @@ export function withConstantColumn(
  * Returns a view with an extra column that copies the existing column `from`, which must have the same type.
  */
 export function withCopiedColumn(source: TableSource, column: Column, from: string): TableSource {
-  const position = positionOf(source, from, column.type);
+  const position = columnPositionOf(source, from, column.type);
   return withColumn(source, column, ({ data }, type) => {
     const original: Data = data.children[position];
     const copy = original.clone(type);

@@ -5,15 +5,15 @@
 
 import { DOWNTIME_PER_YEAR } from "../tables/schemas/outages.ts";
 import { YEAR } from "../text/units.ts";
-import { positionOf, type TableSource, withComputedColumn } from "./table-source.ts";
+import { columnPositionOf, type TableSource, withComputedColumn } from "./table-source.ts";
 
 /**
  * Returns a view of `outages` with the column `downtime_per_year_s`. `observed` is the total observed time of
  * all replications, in seconds.
  */
 export function withDowntimePerYear(outages: TableSource, observed: number): TableSource {
-  const weight = positionOf(outages, "weight", "float64");
-  const duration = positionOf(outages, "duration_s", "float64");
+  const weight = columnPositionOf(outages, "weight", "float64");
+  const duration = columnPositionOf(outages, "duration_s", "float64");
   const years = observed / YEAR;
   return withComputedColumn(outages, DOWNTIME_PER_YEAR, ({ data: { children }, numRows }) => {
     const weights: Float64Array = children[weight].values;

@@ -2,7 +2,7 @@
 import { type ColumnArray, type ColumnBatch, type ColumnsOf, slicedBatch, type Table } from "./table.ts";
 
 /** The rows of a table that a worker task returned, as typed arrays keyed by column name. */
-export interface Rows<T extends Table> {
+export interface TableRows<T extends Table> {
   readonly rows: number;
   readonly columns: ColumnsOf<T>;
 }
@@ -15,7 +15,7 @@ export function batchOf(batches: readonly ColumnBatch[], table: Table): ColumnBa
 }
 
 /** Returns the rows for `table` among the batches of a worker task, with the columns keyed by name. */
-export function rowsOf<T extends Table>(batches: readonly ColumnBatch[], table: T): Rows<T> {
+export function rowsOf<T extends Table>(batches: readonly ColumnBatch[], table: T): TableRows<T> {
   const { rows, columns } = batchOf(batches, table);
   const pairs = table.columns.map(({ name }, index) => [name, columns[index]]);
   return { rows, columns: Object.fromEntries(pairs) as ColumnsOf<T> };
@@ -25,7 +25,7 @@ export function rowsOf<T extends Table>(batches: readonly ColumnBatch[], table: 
  * Yields the range of rows, from `first` to `end` (exclusive), that belongs to each of `replications`. The
  * rows must be in the same order as `replications`.
  */
-export function* rowsByReplication(
+export function* rowRangesByReplication(
   replications: Iterable<number>,
   { rows, columns }: { readonly rows: number; readonly columns: { readonly replication: Uint32Array } },
 ): Generator<{ readonly first: number; readonly end: number }> {
@@ -42,7 +42,12 @@ export function replicationColumn({ columns }: ColumnBatch, table: Table): Uint3
 }
 
 /** Returns a view of the rows that belong to replications `from` to `to` (exclusive). */
-export function rowsBetween(batch: ColumnBatch, table: Table, from: number, to: number): ColumnBatch {
+export function rowsOfReplicationRange(
+  batch: ColumnBatch,
+  table: Table,
+  from: number,
+  to: number,
+): ColumnBatch {
   const replications = replicationColumn(batch, table);
   const rowsBefore = (replication: number) => {
     let [low, high] = [0, batch.rows];

@@ -67,7 +67,7 @@ export function walkCsv(
     if (excess !== undefined) return { offset: excess, message: limit.message };
   }
   let header: CsvRow | undefined;
-  let { line } = positionIn(text, offset);
+  let { line } = lineAndColumnAt(text, offset);
   for (let start = offset; start < text.length; ) {
     const row = readRow(text, start, separator);
     if ("message" in row) return row;
@@ -105,7 +105,7 @@ function endOfBareCell(text: string, start: number, separator: string): number {
 }
 
 /** Returns the line and column of a character offset in `text`, both counted from 1. */
-export function positionIn(text: string, offset: number): { line: number; column: number } {
+export function lineAndColumnAt(text: string, offset: number): { line: number; column: number } {
   const before = text.slice(0, offset);
   const lastBreak = Math.max(before.lastIndexOf("\n"), before.lastIndexOf("\r"));
   const start = lastBreak < 0 && text.startsWith("\uFEFF") ? 1 : lastBreak + 1;

@@ -43,7 +43,7 @@ export function hostFinder(known: Iterable<string>): (name: string) => readonly 
  * and esx07.example.com both map to esx07.example.com. If spellings tie, the earliest in `names` wins. An
  * ambiguous name (esx07 next to esx07.site-a and esx07.site-b) remains a separate host.
  */
-export function hostSpellings(names: Iterable<string>): Map<string, string> {
+export function canonicalHostNames(names: Iterable<string>): Map<string, string> {
   const spellings = new Map<string, string>();
   const waiting = [treeOf(new Set(names))];
   for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {

@@ -4,7 +4,7 @@
  * Returns the name most similar to `misspelled`, or undefined if every name differs from it in more than a
  * third of its letters. One edit is always allowed.
  */
-export function nearest(misspelled: string, names: Iterable<string>): string | undefined {
+export function mostSimilarName(misspelled: string, names: Iterable<string>): string | undefined {
   let best: string | undefined;
   let bestDistance = Number.POSITIVE_INFINITY;
   for (const name of names) {
@@ -22,8 +22,8 @@ export function nearest(misspelled: string, names: Iterable<string>): string | u
  * Returns `did you mean "x"?` if one of `names` is similar to `misspelled`, and otherwise a list of the
  * names.
  */
-export function suggestion(misspelled: string, names: readonly string[]): string {
-  const near = nearest(misspelled, names);
+export function spellingSuggestionText(misspelled: string, names: readonly string[]): string {
+  const near = mostSimilarName(misspelled, names);
   return near === undefined ? expectedOneOfText(names) : `did you mean ${JSON.stringify(near)}?`;
 }
 

@@ -18,7 +18,7 @@ export function escapeUnsafeCharacters(text: string): string {
  * Escapes `text` as `escapeUnsafeCharacters` does, puts it on one line and truncates it to `maxLength`
  * characters.
  */
-export function shortened(text: string, maxLength: number): string {
+export function escapeAndTruncate(text: string, maxLength: number): string {
   const line = escapeUnsafeCharacters(text.slice(0, maxLength + 1).replaceAll("\n", "\\n"));
   return line.length > maxLength ? `${line.slice(0, maxLength - 1).replace(/[\ud800-\udbff]$/, "")}…` : line;
 }

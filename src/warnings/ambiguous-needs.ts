@@ -5,11 +5,11 @@
 
 import { hostsNamed } from "../scenario/compile/counts.ts";
 import { groupsOf } from "../scenario/compile/groups.ts";
-import type { Resolved, Scenario } from "../scenario/index.ts";
+import type { ResolvedScenario, Scenario } from "../scenario/index.ts";
 import { pathText } from "../scenario/paths.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
-export function ambiguousNeedWarnings({ scenario, values }: Resolved): ScenarioFinding[] {
+export function ambiguousNeedWarnings({ scenario, values }: ResolvedScenario): ScenarioFinding[] {
   const written = new Map(
     values.filter(({ origin }) => origin === "set by you").map(({ path, value }) => [path, value]),
   );

@@ -3,7 +3,7 @@
  * setting.
  */
 import type { Model } from "../model/model.ts";
-import type { Resolved } from "../scenario/index.ts";
+import type { ResolvedScenario } from "../scenario/index.ts";
 import { pathText } from "../scenario/paths.ts";
 import { noFailoverDomainWarnings } from "./failover.ts";
 import { pathsOfGroups } from "./placement.ts";
@@ -14,7 +14,10 @@ import type { ScenarioFinding } from "./warning.ts";
  * violate such rules, it warns only if that is due to the assumed default of `keepApart` rather than the
  * user's own setting.
  */
-export function restartBlockingRuleWarnings({ scenario, values }: Resolved, model: Model): ScenarioFinding[] {
+export function restartBlockingRuleWarnings(
+  { scenario, values }: ResolvedScenario,
+  model: Model,
+): ScenarioFinding[] {
   const ignoring = model.clusters
     .filter(({ recovery }) => !recovery.respectSeparation)
     .map(({ name }) => name);

@@ -14,7 +14,7 @@ import { grouped } from "../text/format/grouped.ts";
  * The capacity of a cluster and the demand on it. The capacity excludes what the platform reserves and hosts
  * that cannot run instances.
  */
-export interface Capacity {
+export interface ClusterCapacityAndDemand {
   readonly name: string;
   readonly platform: string;
   readonly hosts: number;
@@ -33,7 +33,7 @@ export interface HostLoss {
   readonly homeless: number;
 }
 
-export function capacityOf(model: Model, cluster: Cluster): Capacity {
+export function capacityOf(model: Model, cluster: Cluster): ClusterCapacityAndDemand {
   const hosts = hostsForInstances(model, cluster).map((host) => model.hosts[host]);
   const groups = cluster.instances.map((instance) => model.groups[model.instances[instance].group]);
   return {
@@ -60,7 +60,7 @@ const PLACEMENTS = 4;
  * several hosts tie. Hosts that are VMs count only in Kubernetes clusters. The entry is undefined if the
  * cluster has no instances or fewer than two hosts that count.
  */
-export function largestLosses(model: Model): (HostLoss | undefined)[] {
+export function largestHostLosses(model: Model): (HostLoss | undefined)[] {
   const largest = model.clusters.map((cluster) => largestOf(model, cluster));
   // Kubernetes clusters whose nodes are VMs are tested in a separate pass, because removing a physical host
   // in the same pass could remove additional nodes.
@@ -111,7 +111,7 @@ function worstLosses(model: Model, largest: readonly (readonly number[])[]): (Ho
 
 /**
  * Returns the hosts with the most memory, with one representative of each kind and at most `KINDS_MAX` in
- * all. Two hosts are of the same kind if they have the same CPUs and the same count from `confinedInstances`.
+ * all. Two hosts are of the same kind if they have the same CPUs and the same count from `confinedInstanceCounts`.
  * Hosts with the highest count come first.
  */
 function largestOf(model: Model, cluster: Cluster): number[] {
@@ -124,7 +124,7 @@ function largestOf(model: Model, cluster: Cluster): number[] {
   if (candidates.length < 2 || cluster.instances.length === 0) return [];
   const most = candidates.reduce((memory, host) => Math.max(memory, hosts[host].memory), 0);
   const largest = candidates.filter((host) => hosts[host].memory === most);
-  const confined = confinedInstances(model, candidates);
+  const confined = confinedInstanceCounts(model, candidates);
   largest.sort(
     (a, b) =>
       confined[b] - confined[a] ||
@@ -142,7 +142,7 @@ function largestOf(model: Model, cluster: Cluster): number[] {
  * numbers by host index. Each rule's instances are divided evenly among its failure domains, and then among
  * the hosts of each domain.
  */
-export function confinedInstances({ hosts, rules }: Model, members: readonly number[]): Float64Array {
+export function confinedInstanceCounts({ hosts, rules }: Model, members: readonly number[]): Float64Array {
   const confined = new Float64Array(hosts.length);
   const hard = rules.filter(
     ({ must, placeOfHost }) => must && members.some((host) => placeOfHost[host] >= 0),

@@ -8,21 +8,21 @@ import { isShortage, type PlacementRefusal } from "../model/placement-refusals.t
 import { formatCount, formatDuration, formatWholePercent, pluralize } from "../text/format/format.ts";
 import { nameList } from "../text/format/name-list.ts";
 import { refusalText } from "../text/format/refusal.ts";
-import { type SettingEffect, settingEffectText } from "./setting-effects.ts";
+import { type SuspectSettingEffect, settingEffectText } from "./setting-effects.ts";
 import type { RuleAdvice } from "./single-points/rule-advice.ts";
 import { CAUSE_WARNINGS } from "./wording/cause-catalog.ts";
 import { EFFECT_WARNINGS } from "./wording/effect-catalog.ts";
 import { IMPORT_WARNINGS } from "./wording/import-catalog.ts";
-import { OVERLOAD } from "./wording/overload-catalog.ts";
+import { CAPACITY_WARNINGS } from "./wording/overload-catalog.ts";
 import { type PlacementShare, placementShareText } from "./wording/placement-share.ts";
 import {
   noFailoverNodeText,
-  POD_SINGLE_POINTS,
+  POD_SINGLE_POINT_WARNINGS,
   POD_WARNINGS,
   pendingPodsText,
 } from "./wording/pod-catalog.ts";
 import { PRECISION_WARNINGS } from "./wording/precision-catalog.ts";
-import { SITE_WARNINGS, STORAGE_SINGLE_POINTS } from "./wording/site-catalog.ts";
+import { SITE_WARNINGS, STORAGE_SINGLE_POINT_WARNINGS } from "./wording/site-catalog.ts";
 import { STUDY_WARNINGS, SWEEP_WARNINGS } from "./wording/study-catalog.ts";
 
 type WarningParts = readonly string[];
@@ -52,11 +52,11 @@ const INTERRUPTION = {
 const SCENARIO = {
   "mistyped-variant-path": {
     description: "A path in a variant adds or removes something that seems to be misspelled.",
-    message: (_, figures: SettingEffect) => `This path ${settingEffectText(figures)}`,
+    message: (_, figures: SuspectSettingEffect) => `This path ${settingEffectText(figures)}`,
   },
   "mistyped-override": {
     description: "A path in `--set` or `with` adds or removes something that seems to be misspelled.",
-    message: (_, figures: SettingEffect & { path: string }) =>
+    message: (_, figures: SuspectSettingEffect & { path: string }) =>
       `The override ${figures.path} ${settingEffectText(figures)}`,
   },
   "control-plane-hosts": {
@@ -109,7 +109,7 @@ const SCENARIO = {
         ? `but only ${gigabytes(capacity_bytes)} remain without ${lost}.`
         : `but one failure, such as that of ${lost}, leaves too little${inPlacements(share)}.`),
   },
-  ...OVERLOAD,
+  ...CAPACITY_WARNINGS,
   "no-failover-domain": {
     description: "Anti-affinity leaves no failure domain for a restart.",
     message: (groups, { instances, member_kind }: { instances: number } & PodMarker) =>
@@ -325,7 +325,7 @@ const SINGLE_POINTS = {
       return `${singlePoints(parts.slice(0, points))}: ${reason}${figures.nodes === undefined ? "" : " on different nodes"}${ending(figures)}`;
     },
   },
-  ...POD_SINGLE_POINTS,
+  ...POD_SINGLE_POINT_WARNINGS,
   "single-storage-array": {
     description: "Redundant instances share one array.",
     message: (
@@ -340,7 +340,7 @@ const SINGLE_POINTS = {
       );
     },
   },
-  ...STORAGE_SINGLE_POINTS,
+  ...STORAGE_SINGLE_POINT_WARNINGS,
 } satisfies WarningDefinitions;
 
 const MAINTENANCE = {
@@ -377,7 +377,7 @@ const STORED = {
 } satisfies WarningDefinitions;
 
 /** The warning definitions grouped by kind, in the order in which a run lists its warnings. */
-export const CATALOG = {
+export const WARNING_CATALOG = {
   interruption: INTERRUPTION,
   scenario: SCENARIO,
   statistics: STATISTICS,
@@ -406,7 +406,7 @@ const ENTRIES = {
 };
 
 export type WarningCode = keyof typeof ENTRIES;
-export type WarningKind = keyof typeof CATALOG;
+export type WarningKind = keyof typeof WARNING_CATALOG;
 
 type FiguresOf<Code extends WarningCode> =
   Parameters<(typeof ENTRIES)[Code]["message"]> extends [WarningParts, infer Figures]

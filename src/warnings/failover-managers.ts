@@ -6,7 +6,7 @@ import { isSoftwareFault } from "../model/failures.ts";
 import type { Model } from "../model/model.ts";
 import { transitiveDependencies } from "../model/structure/terms.ts";
 import { failureModesOf } from "../scenario/compile/compile.ts";
-import type { Resolved } from "../scenario/index.ts";
+import type { ResolvedScenario } from "../scenario/index.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
@@ -36,7 +36,7 @@ export function unknownManagerNeedWarnings({ data = [], services }: Model): Scen
  * Warns about failure modes whose scope (the database process or the whole machine) is guessed from their
  * name, where that scope determines how long a failover takes.
  */
-export function guessedScopeWarnings(resolved: Resolved, model: Model): ScenarioFinding[] {
+export function guessedScopeWarnings(resolved: ResolvedScenario, model: Model): ScenarioFinding[] {
   const members = (model.data ?? []).flatMap(({ members, failover }) =>
     failover.databaseTakes && members.length > 1
       ? members.flatMap((member) => transitiveDependencies(model, member))

@@ -13,7 +13,7 @@ import { ruleName } from "../scenario/compile/rules.ts";
 import type { Scenario } from "../scenario/index.ts";
 import { capacityOf } from "./capacity.ts";
 import { pathsOfGroups } from "./placement.ts";
-import { type FailurePoint, SinglePoints } from "./single-points/single-points.ts";
+import { type FailurePoint, SinglePointFinder } from "./single-points/single-points.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
@@ -27,7 +27,7 @@ const NESTED_SAMPLE = 400;
  * such loss in each. A loss that takes down all hosts is not a memory problem and is ignored.
  */
 export function noFailoverMemoryWarnings({ clusters }: Scenario, model: Model): ScenarioFinding[] {
-  const points = new SinglePoints(model);
+  const points = new SinglePointFinder(model);
   // Losses of equal memory are ordered innermost first, so that a host precedes its rack, and then by name.
   const depthOf = (point: FailurePoint) => {
     const host = model.hosts[point - model.domains.length];
@@ -42,7 +42,7 @@ export function noFailoverMemoryWarnings({ clusters }: Scenario, model: Model): 
     const { memory: allowed } = clusters[cluster.name].overcommit;
     const needed = allowed < Infinity ? requested / Math.max(1, allowed) : requested;
     const moves = cluster.instances.some((instance) =>
-      startsElsewhere(model.groups[model.instances[instance].group], cluster),
+      restartsOnAnotherHost(model.groups[model.instances[instance].group], cluster),
     );
     if (needed > capacity || !moves) return [];
     const hosts = hostsForInstances(model, cluster);
@@ -97,7 +97,7 @@ export function noFailoverDomainWarnings(scenario: Scenario, model: Model): Scen
     const instanceGroup = model.groups[group];
     if (
       places.size !== instances.length ||
-      !startsElsewhere(instanceGroup, model.clusters[instanceGroup.cluster])
+      !restartsOnAnotherHost(instanceGroup, model.clusters[instanceGroup.cluster])
     )
       return [];
     const path = [...paths[group], name === ruleName(instanceGroup.name, "apart") ? "apart" : "spread"];
@@ -131,6 +131,6 @@ export function selfHostedManagementWarnings(model: Model): ScenarioFinding[] {
 }
 
 /** Returns whether an instance of a group is started on another host when its own host fails. */
-export function startsElsewhere(group: InstanceGroup, cluster: Cluster): boolean {
+export function restartsOnAnotherHost(group: InstanceGroup, cluster: Cluster): boolean {
   return restartedElsewhereBy(group, cluster.recovery) !== "nobody";
 }

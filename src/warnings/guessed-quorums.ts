@@ -1,7 +1,7 @@
 /** Warns if a quorum gets the timings of etcd only because its name matches no known kind. */
 import { anyProductPattern } from "../catalog/products.ts";
 import type { Model } from "../model/model.ts";
-import type { Resolved } from "../scenario/index.ts";
+import type { ResolvedScenario } from "../scenario/index.ts";
 import { pathText } from "../scenario/paths.ts";
 import { KRAFT_NAME } from "../scenario/schema/quorums.ts";
 import type { ScenarioFinding } from "./warning.ts";
@@ -11,7 +11,7 @@ const ETCD_NAME = /etcd|(^|-)(rke2|k3s)(-|$)/i;
 const DATABASE_NAME = new RegExp(anyProductPattern("primary"), "i");
 
 export function guessedQuorumKindWarnings(
-  { scenario, values, legacy }: Resolved,
+  { scenario, values, legacy }: ResolvedScenario,
   model: Model,
 ): ScenarioFinding[] {
   // Scenarios in the 0.1.0 format get no warning, because that format lacks both remedies, `election-timeout`

@@ -4,7 +4,7 @@ import { mean } from "../kernel/distributions.ts";
 import { DATASTORE_SOFTWARE } from "../model/domains.ts";
 import { hasRandomFaults } from "../model/injection/without-random-faults.ts";
 import type { Model } from "../model/model.ts";
-import type { Resolved, Scenario } from "../scenario/index.ts";
+import type { ResolvedScenario, Scenario } from "../scenario/index.ts";
 import type { KeyPath } from "../scenario/paths.ts";
 import type { FailureSpec } from "../scenario/schema/failures.ts";
 import { HOUR } from "../text/units.ts";
@@ -60,7 +60,7 @@ export function frequentChangeWarnings({ changes = {} }: Scenario): ScenarioFind
  * Warns if the user defined no service. The management service that a platform adds by default does not
  * count.
  */
-export function noServiceWarnings({ written: { services } }: Resolved): ScenarioFinding[] {
+export function noServiceWarnings({ written: { services } }: ResolvedScenario): ScenarioFinding[] {
   if (typeof services === "object" && Object.keys(services ?? {}).length > 0) return [];
   return [{ code: "no-services", parts: [], path: ["services"] }];
 }

@@ -8,10 +8,10 @@ import type { Model } from "../model/model.ts";
 import { Parts } from "../model/parts.ts";
 import type { Part } from "../model/services.ts";
 import { reachableFrom } from "../scenario/compile/reach.ts";
-import type { Resolved } from "../scenario/index.ts";
+import type { ResolvedScenario } from "../scenario/index.ts";
 import { type ImportedValues, importedValues } from "../scenario/load/imported-values.ts";
 import { asMap, isMap, type KeyPath, type RawMap, valueAt } from "../scenario/paths.ts";
-import { ASSUMED_CALLS, GAP_SUBJECT, type ImportGap } from "../scenario/schema/gaps.ts";
+import { ASSUMED_CALLS_GAP_KEY, GAP_NAMES_PLACEHOLDER, type ImportGap } from "../scenario/schema/gaps.ts";
 import { nameList } from "../text/format/name-list.ts";
 import { unusedDomainWarnings } from "./unused-domains.ts";
 import { type ScenarioFinding, toWarning, type Warning } from "./warning.ts";
@@ -29,7 +29,7 @@ const NAMES_MAX = 8;
  * Returns a warning for each open gap. The `parts` of a warning list the affected services, and are empty if
  * the gap affects all services.
  */
-export function importGapWarnings(resolved: Resolved, model: Model): Warning[] {
+export function importGapWarnings(resolved: ResolvedScenario, model: Model): Warning[] {
   const imported = importedValues(resolved);
   if (imported === undefined) return [];
   const { written, scenario } = resolved;
@@ -72,7 +72,7 @@ export function importGapWarnings(resolved: Resolved, model: Model): Warning[] {
     .map(({ name, gap, subjects, touched }) => {
       const text = gap.objects
         ? gap.text
-        : gap.text.replace(GAP_SUBJECT, () => nameList(subjects, NAMES_MAX, " and "));
+        : gap.text.replace(GAP_NAMES_PLACEHOLDER, () => nameList(subjects, NAMES_MAX, " and "));
       const figures = { gap: name, text, remedy: gap.remedy, objects: (gap.objects ?? subjects).join(", ") };
       return toWarning({ code: "import-gap", parts: touched, figures });
     });
@@ -122,7 +122,7 @@ function isSettled(pattern: string, written: RawMap, imported: ImportedValues): 
 
 function isClosed(owner: KeyPath, key: string, written: RawMap, imported: ImportedValues): boolean {
   const path = [...owner, key];
-  if (key === ASSUMED_CALLS) {
+  if (key === ASSUMED_CALLS_GAP_KEY) {
     const calleesOf = (caller: string, wanted: string): string[] =>
       Object.entries(asMap(valueAt(written, ["services", caller, "calls"]))).flatMap(([callee, need]) =>
         need === wanted ? callee : [],
@@ -142,7 +142,7 @@ function isClosed(owner: KeyPath, key: string, written: RawMap, imported: Import
 
 function isSuppliedAnywhere(
   pattern: string,
-  resolved: Resolved,
+  resolved: ResolvedScenario,
   model: Model,
   imported: ImportedValues,
 ): boolean {
@@ -163,7 +163,7 @@ function isSuppliedAnywhere(
  * Warns if the scenario accepts a gap that the imported estate does not list, which suggests a misspelled
  * name.
  */
-export function unknownGapWarnings(resolved: Resolved): ScenarioFinding[] {
+export function unknownGapWarnings(resolved: ResolvedScenario): ScenarioFinding[] {
   const known = asMap(importedValues(resolved)?.at(["gaps"]));
   return Object.entries(resolved.scenario.gaps ?? {}).flatMap(([name, gap]): ScenarioFinding[] => {
     const text = `The estate has no gap named ${name}. Take the name from quorate explain, or remove this entry.`;

@@ -5,7 +5,7 @@
  */
 import type { Model } from "../model/model.ts";
 import type { Scenario } from "../scenario/index.ts";
-import { KINDS } from "../scenario/schema/kinds.ts";
+import { DOMAIN_KINDS } from "../scenario/schema/kinds.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 export function indirectReferenceWarnings(scenario: Scenario, model: Model): ScenarioFinding[] {
@@ -28,7 +28,7 @@ function placesWithNeeds({ services = {}, domains = {} }: Scenario): ScenarioFin
   return references.flatMap(({ service, names, path }) =>
     names.flatMap((name): ScenarioFinding[] => {
       const domain = domains[name] ?? domains[name.replace(/[\s-]\d+$/, "")];
-      if (domain?.needs === undefined || !KINDS[domain.kind].isPlace || Object.hasOwn(services, name))
+      if (domain?.needs === undefined || !DOMAIN_KINDS[domain.kind].isPlace || Object.hasOwn(services, name))
         return [];
       return [{ code: "ignored-dependency", parts: [service, name], path }];
     }),

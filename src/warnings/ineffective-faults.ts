@@ -6,15 +6,15 @@ import { isDefragmentation } from "../model/failures.ts";
 import type { Model } from "../model/model.ts";
 import type { ScriptedEvent } from "../model/script.ts";
 import { failureModesOf } from "../scenario/compile/compile.ts";
-import type { Resolved } from "../scenario/index.ts";
+import type { ResolvedScenario } from "../scenario/index.ts";
 import { type KeyPath, valueAt } from "../scenario/paths.ts";
-import type { ScriptLine } from "../scenario/schema/script.ts";
+import type { ScriptEvent } from "../scenario/schema/script.ts";
 import { grouped } from "../text/format/grouped.ts";
 import { EffectReach, type FaultTarget } from "./effect-reach.ts";
 import type { ScenarioFinding } from "./warning.ts";
 import type { NoEffectReason } from "./wording/effect-catalog.ts";
 
-export function ineffectiveFaultWarnings(resolved: Resolved, model: Model): ScenarioFinding[] {
+export function ineffectiveFaultWarnings(resolved: ResolvedScenario, model: Model): ScenarioFinding[] {
   const lines = resolved.scenario.script?.lines ?? [];
   const effects = new EffectReach(model);
   return [
@@ -27,7 +27,7 @@ export function ineffectiveFaultWarnings(resolved: Resolved, model: Model): Scen
  * Finds failure modes whose `effect` or `chance` cannot affect their targets. Only values that the scenario
  * sets explicitly are checked, because defaults apply only where they have an effect.
  */
-function modeFindings(resolved: Resolved, model: Model, effects: EffectReach): ScenarioFinding[] {
+function modeFindings(resolved: ResolvedScenario, model: Model, effects: EffectReach): ScenarioFinding[] {
   return failureModesOf(resolved).flatMap(({ path, spec, processes }) => {
     const isWritten = (key: string): boolean => valueAt(resolved.written, [...path, key]) !== undefined;
     const targets = processes.map((process) => model.processes[process]);
@@ -40,7 +40,7 @@ function modeFindings(resolved: Resolved, model: Model, effects: EffectReach): S
   });
 }
 
-function scriptFindings(model: Model, effects: EffectReach, line: ScriptLine, i: number): ScenarioFinding[] {
+function scriptFindings(model: Model, effects: EffectReach, line: ScriptEvent, i: number): ScenarioFinding[] {
   const event = model.script[i];
   const { action, impairment, maintenance, at } = event;
   const isEarlier = (other: ScriptedEvent, j: number): boolean => other.at < at || (other.at === at && j < i);

@@ -119,7 +119,7 @@ function testBeyondHorizon(
 
 /**
  * Returns the component name (`part`) and the failure mode name from a scenario key path that ends in
- * `COMPONENT.failures.MODE`.
+ * `DEPRECATED_COMPONENT_COLUMN.failures.MODE`.
  */
 function namesIn(path: KeyPath): { part: string; failure: string } {
   return { part: String(path.at(-3)), failure: String(path.at(-1)) };

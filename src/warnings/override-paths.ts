@@ -3,20 +3,20 @@
  * `with` method of the library API.
  */
 import { ScenarioError } from "../scenario/index.ts";
-import { type Resolved, readWithOverrides } from "../scenario/load/load.ts";
-import { type SettingEffect, settingEffect } from "./setting-effects.ts";
+import { type ResolvedScenario, readWithOverrides } from "../scenario/load/load.ts";
+import { type SuspectSettingEffect, suspectSettingEffect } from "./setting-effects.ts";
 import { toWarning, type Warning } from "./warning.ts";
 
 /**
  * An override whose path may be misspelled, because it creates a new named entry or tries to remove a key
  * that the scenario does not set.
  */
-export interface SuspectOverride extends SettingEffect {
+export interface SuspectOverride extends SuspectSettingEffect {
   readonly path: string;
 }
 
 /** Returns the scenario without its overrides, or undefined if it is invalid without them. */
-export function withoutOverrides({ asWritten, name }: Resolved): Resolved | undefined {
+export function withoutOverrides({ asWritten, name }: ResolvedScenario): ResolvedScenario | undefined {
   try {
     return readWithOverrides(asWritten, { name });
   } catch (error) {
@@ -30,7 +30,7 @@ export function withoutOverrides({ asWritten, name }: Resolved): Resolved | unde
  * a parameter so that the designs of a sweep can share one result of `withoutOverrides`.
  */
 export function suspectOverrides(
-  resolved: Resolved,
+  resolved: ResolvedScenario,
   unchanged = () => withoutOverrides(resolved),
 ): SuspectOverride[] {
   // Setting `name` or `horizon` cannot create an entry. Skipping these common overrides avoids parsing the
@@ -41,7 +41,7 @@ export function suspectOverrides(
   const base = overrides.length === 0 ? undefined : unchanged();
   if (base === undefined) return [];
   return overrides.flatMap(([path, value]) => {
-    const effect = settingEffect(base, path, value);
+    const effect = suspectSettingEffect(base, path, value);
     return effect === undefined ? [] : { ...effect, path };
   });
 }

@@ -7,17 +7,17 @@
  */
 
 import {
+  createUnplacedExplainer,
   type SampledPlacement,
-  SMALL_SAMPLE,
+  SMALL_PLACEMENT_SAMPLE_SIZE,
   sampledPlacements,
-  unplacedReasons,
 } from "../engine/failure-tests/sampled-placements.ts";
 import type { Cluster } from "../model/clusters.ts";
 import type { Model } from "../model/model.ts";
 import { hostsForInstances } from "../model/structure/host-roles.ts";
 import { controllerGroupNames } from "../scenario/compile/controllers.ts";
 import { groupsOf } from "../scenario/compile/groups.ts";
-import type { Resolved, Scenario } from "../scenario/index.ts";
+import type { ResolvedScenario, Scenario } from "../scenario/index.ts";
 import { type KeyPath, parsePath, pathText } from "../scenario/paths.ts";
 import { grouped } from "../text/format/grouped.ts";
 import { capacityOf } from "./capacity.ts";
@@ -69,7 +69,8 @@ export function pathsOfGroups(scenario: Scenario, { clusters }: Model): KeyPath[
  * one is unplaced.
  */
 export function unplacedGroupWarnings(scenario: Scenario, model: Model): ScenarioFinding[] {
-  if (!sampledPlacements(model, SMALL_SAMPLE).some((placement) => placement.includes(-1))) return [];
+  if (!sampledPlacements(model, SMALL_PLACEMENT_SAMPLE_SIZE).some((placement) => placement.includes(-1)))
+    return [];
   const keys = pathsOfGroups(scenario, model).map(pathText);
   const placements = sampledPlacements(model);
   const affected = grouped(
@@ -83,7 +84,7 @@ export function unplacedGroupWarnings(scenario: Scenario, model: Model): Scenari
   const merged = grouped(affected, ([key, instances]) =>
     groupOf(instances).workload === undefined ? key : groupOf(instances).cluster,
   );
-  const reasonOf = unplacedReasons(model, placements);
+  const reasonOf = createUnplacedExplainer(model, placements);
   return merged.map(([, groups]): ScenarioFinding => {
     const instances = groups.flatMap(([, members]) => members);
     const unplacedIn = (hostOf: SampledPlacement) =>
@@ -136,7 +137,7 @@ export function overcommittedMemoryWarnings({ clusters }: Scenario, model: Model
  * Finds the clusters in which the failover reserve (scenario key `spare`) has no effect, because admission
  * control counts only resource reservations and no instance has any.
  */
-export function unreservedSpareWarnings({ values }: Resolved, model: Model): ScenarioFinding[] {
+export function unreservedSpareWarnings({ values }: ResolvedScenario, model: Model): ScenarioFinding[] {
   return model.clusters.flatMap((cluster): ScenarioFinding[] => {
     const { name, admission, instances } = cluster;
     const path = ["clusters", name, "spare"];

@@ -1,11 +1,11 @@
 /** Checks the disk space of distributed datastores, and the memory that a platform needs for itself. */
 
-import { DEFAULT_MAX_FILL, PRODUCTION, platformOverhead } from "../catalog/production.ts";
+import { DEFAULT_MAX_FILL, PRODUCTION_SETUPS, platformOverhead } from "../catalog/production.ts";
 import type { Cluster } from "../model/clusters.ts";
 import type { Datastore, ReplicatedDatastore } from "../model/datastores.ts";
 import type { Model } from "../model/model.ts";
 import { hostsForInstances } from "../model/structure/host-roles.ts";
-import type { Resolved } from "../scenario/load/load.ts";
+import type { ResolvedScenario } from "../scenario/load/load.ts";
 import { asMap, valueAt } from "../scenario/paths.ts";
 import type { Scenario } from "../scenario/schema/scenario.ts";
 import { grouped } from "../text/format/grouped.ts";
@@ -45,7 +45,7 @@ export interface DiskNeed {
  * caps the fill level.
  */
 export function diskNeedOf(
-  { scenario }: Resolved,
+  { scenario }: ResolvedScenario,
   model: Model,
   cluster: Cluster,
   failures: number,
@@ -65,10 +65,10 @@ export function diskNeedOf(
   const fillOf = (store: Datastore): number =>
     Math.min(
       plan?.fillMax ?? 1,
-      PRODUCTION[cluster.platform]?.datastores[productOf(store)]?.fill ?? DEFAULT_MAX_FILL,
+      PRODUCTION_SETUPS[cluster.platform]?.datastores[productOf(store)]?.fill ?? DEFAULT_MAX_FILL,
     );
   const rawOf = ({ store, disk }: (typeof volumes)[number]): number =>
-    disk * (measuredRedundancy(scenario, cluster, store) ?? store.replicas);
+    disk * (measuredRawSpaceFactor(scenario, cluster, store) ?? store.replicas);
   const used = volumes.reduce((sum, volume) => sum + rawOf(volume), 0);
   const needed = volumes.reduce((sum, volume) => sum + rawOf(volume) / fillOf(volume.store), 0);
   if (volumes.length === 0) return { holders, used, needed, left: 0, perHost: 0 };
@@ -92,7 +92,7 @@ export function diskNeedOf(
  * copies. For a stretched datastore, the result is at least its number of replicas, because each site needs a
  * copy.
  */
-export function measuredRedundancy(
+export function measuredRawSpaceFactor(
   { exported, clusters }: Scenario,
   { name }: Cluster,
   store: ReplicatedDatastore,
@@ -112,14 +112,14 @@ export function productOf({ name }: Datastore): string {
  * Warns about clusters that lack the disk space to rebuild a distributed datastore after losing a host, or
  * the memory for the platform's own overhead.
  */
-export function platformShortfallWarnings(resolved: Resolved, model: Model): ScenarioFinding[] {
+export function platformShortfallWarnings(resolved: ResolvedScenario, model: Model): ScenarioFinding[] {
   return model.clusters.flatMap((cluster) => [
     ...diskShortfall(resolved, model, cluster),
     ...memoryShortfall(resolved, model, cluster),
   ]);
 }
 
-function diskShortfall(resolved: Resolved, model: Model, cluster: Cluster): ScenarioFinding[] {
+function diskShortfall(resolved: ResolvedScenario, model: Model, cluster: Cluster): ScenarioFinding[] {
   const { holders, needed, left } = diskNeedOf(resolved, model, cluster, 1);
   if (needed <= (left ?? DISK_MAX * holders.length)) return [];
   const figures = { needed_bytes: needed, capacity_bytes: left };
@@ -135,9 +135,13 @@ function diskShortfall(resolved: Resolved, model: Model, cluster: Cluster): Scen
 }
 
 /** Warns if the VMs fit after the loss of a host only because the platform's own memory is not counted. */
-function memoryShortfall({ written, scenario }: Resolved, model: Model, cluster: Cluster): ScenarioFinding[] {
+function memoryShortfall(
+  { written, scenario }: ResolvedScenario,
+  model: Model,
+  cluster: Cluster,
+): ScenarioFinding[] {
   const path = ["clusters", cluster.name, "hosts"];
-  const setup = PRODUCTION[cluster.platform];
+  const setup = PRODUCTION_SETUPS[cluster.platform];
   const hosts = hostsForInstances(model, cluster).map((host) => model.hosts[host]);
   const isStated = Object.values(asMap(valueAt(written, path))).some((group) => asMap(group).reserved);
   if (setup === undefined || isStated || hosts.some(({ nestedIn }) => nestedIn !== undefined)) return [];

@@ -1,9 +1,9 @@
 /** Finds the key paths in `--set` options and in variants that are valid, but probably misspelled. */
-import type { Resolved } from "../scenario/load/load.ts";
+import type { ResolvedScenario } from "../scenario/load/load.ts";
 import { asMap, parsePath, pathText, valueAt } from "../scenario/paths.ts";
 import { otherSpelling } from "../scenario/renamed-keys.ts";
 import { nameList } from "../text/format/name-list.ts";
-import { nearest } from "../text/nearest.ts";
+import { mostSimilarName } from "../text/nearest.ts";
 
 /**
  * The keys of the maps in which the user names the entries, such as `services`. Any spelling of such a name
@@ -19,7 +19,7 @@ const NAMED = new Set(
  * The effect of a setting whose path may be misspelled: it creates a new named entry, or tries to remove a
  * key that the scenario does not set.
  */
-export interface SettingEffect {
+export interface SuspectSettingEffect {
   readonly effect: "adds" | "removes nothing" | "removes a default";
   readonly scenario: string;
   /** `entry` is the name of the new entry, and `parent` is the path of the map that it is added to. */
@@ -37,7 +37,11 @@ export interface SettingEffect {
  * Returns the effect of setting the path `text` to `value` in `base`, if that effect suggests a misspelled
  * path. Returns undefined otherwise.
  */
-export function settingEffect(base: Resolved, text: string, value: unknown): SettingEffect | undefined {
+export function suspectSettingEffect(
+  base: ResolvedScenario,
+  text: string,
+  value: unknown,
+): SuspectSettingEffect | undefined {
   const variants = Object.fromEntries(base.variants.map((name) => [name, {}]));
   const trees = [base.written, base.raw, { variants }];
   const path = parsePath(text);
@@ -52,7 +56,7 @@ export function settingEffect(base: Resolved, text: string, value: unknown): Set
   const names = [
     ...new Set(trees.flatMap((tree) => Object.keys(asMap(valueAt(tree, path.slice(0, depth)))))),
   ];
-  const near = nearest(path[depth], names);
+  const near = mostSimilarName(path[depth], names);
   const hint = near ? { near } : names.length > 0 ? { existing: nameList(names, 5, " and ") } : {};
   if (value === null) return { effect: "removes nothing", scenario, ...hint };
   const entry = path.findIndex((key, i) => i >= depth && NAMED.has(path[i - 1]) && key !== "from");
@@ -72,7 +76,7 @@ export function settingEffectText({
   parent,
   near,
   existing,
-}: SettingEffect): string {
+}: SuspectSettingEffect): string {
   if (effect === "removes a default") return `removes nothing from ${scenario}, because that is a default.`;
   const action = effect === "adds" ? `adds ${JSON.stringify(entry)} to ${parent} of` : "removes nothing from";
   if (near !== undefined) return `${action} ${scenario}. Did you mean ${JSON.stringify(near)}?`;

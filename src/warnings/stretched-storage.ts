@@ -6,16 +6,19 @@
 import type { Datastore, ReplicatedDatastore } from "../model/datastores.ts";
 import type { Model } from "../model/model.ts";
 import { ancestorsOf } from "../scenario/compile/domains/domain-graph.ts";
-import type { Resolved, Scenario } from "../scenario/index.ts";
+import type { ResolvedScenario, Scenario } from "../scenario/index.ts";
 import { pathText } from "../scenario/paths.ts";
-import { KINDS } from "../scenario/schema/kinds.ts";
+import { DOMAIN_KINDS } from "../scenario/schema/kinds.ts";
 import type { StorageSpec } from "../scenario/schema/storage.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /** The kinds of failure domains that are physical locations, from the largest to the smallest. */
-const PLACES = Object.keys(KINDS).filter((kind) => KINDS[kind].isPlace);
+const PLACES = Object.keys(DOMAIN_KINDS).filter((kind) => DOMAIN_KINDS[kind].isPlace);
 
-export function unstretchedReplicaWarnings({ scenario, values }: Resolved, model: Model): ScenarioFinding[] {
+export function unstretchedReplicaWarnings(
+  { scenario, values }: ResolvedScenario,
+  model: Model,
+): ScenarioFinding[] {
   const userPaths = new Set(values.flatMap(({ path, origin }) => (origin === "set by you" ? [path] : [])));
   return declaredStores(scenario, model).flatMap(({ spec: { name, path }, store }): ScenarioFinding[] => {
     if (store.kind !== "replicated" || store.witnessAt === undefined) return [];

@@ -8,11 +8,11 @@ import { hasRandomFaults } from "../model/injection/without-random-faults.ts";
 import type { InstanceGroup } from "../model/instances.ts";
 import type { Model } from "../model/model.ts";
 import { enclosingSite, siteOfDomain } from "../model/sites.ts";
-import type { Resolved, Scenario } from "../scenario/index.ts";
+import type { ResolvedScenario, Scenario } from "../scenario/index.ts";
 import { declaredStores } from "./stretched-storage.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
-export function twoSiteWarnings({ scenario, legacy }: Resolved, model: Model): ScenarioFinding[] {
+export function twoSiteWarnings({ scenario, legacy }: ResolvedScenario, model: Model): ScenarioFinding[] {
   // Skip scenarios in the format of release 0.1.0, which has none of the keys that these warnings suggest.
   if (legacy !== undefined) return [];
   return [

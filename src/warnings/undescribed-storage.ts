@@ -4,7 +4,7 @@ import type { Model } from "../model/model.ts";
 import { transitiveDependencies } from "../model/structure/terms.ts";
 import { hostsOnUndescribedStorage } from "../model/structure/undescribed-storage.ts";
 import { ancestorsOf } from "../scenario/compile/domains/domain-graph.ts";
-import type { Resolved } from "../scenario/index.ts";
+import type { ResolvedScenario } from "../scenario/index.ts";
 import { isManagementPlaneName } from "../scenario/schema/management.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
@@ -18,7 +18,7 @@ const LOCATIONS = ["site", "zone", "room"];
  * Warns about clusters whose undescribed shared storage spans several rooms, zones or sites. Scenarios in the
  * 0.1.0 format get no warning, because that format cannot express the remedies.
  */
-export function undescribedStorageWarnings({ legacy }: Resolved, model: Model): ScenarioFinding[] {
+export function undescribedStorageWarnings({ legacy }: ResolvedScenario, model: Model): ScenarioFinding[] {
   const { domains, hosts, clusters } = model;
   if (legacy !== undefined) return [];
   return clusters.flatMap((cluster): ScenarioFinding[] => {

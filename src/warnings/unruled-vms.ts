@@ -8,7 +8,11 @@ import type { Scenario } from "../scenario/index.ts";
 import { grouped } from "../text/format/grouped.ts";
 import { VmMoves } from "./kubernetes/vm-moves.ts";
 import { pathsOfGroups } from "./placement.ts";
-import { fewestFatalLosses, type RedundantGroup, redundantGroupsIn } from "./single-points/fatal-losses.ts";
+import {
+  minMembersLostToFail,
+  type RedundantGroup,
+  redundantGroupsIn,
+} from "./single-points/fatal-losses.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
@@ -50,7 +54,7 @@ export function missingAntiAffinityWarnings(scenario: Scenario, model: Model): S
  * host, and otherwise an empty list.
  */
 function vmsThatStartApart(model: Model, redundant: RedundantGroup): number[] {
-  if (fewestFatalLosses(redundant) > MEETING_MAX) return [];
+  if (minMembersLostToFail(redundant) > MEETING_MAX) return [];
   const vms = redundant.parts.flatMap((part) => vmOf(model, part) ?? []);
   const starts = vms.map((vm) => model.instances[vm].beginsOn ?? []);
   const hosts = starts.flat();

@@ -2,12 +2,12 @@
 import type { Model } from "../model/model.ts";
 import { linkAndVoterDomains } from "../model/sites.ts";
 import { ancestorsOf } from "../scenario/compile/domains/domain-graph.ts";
-import type { Resolved } from "../scenario/index.ts";
+import type { ResolvedScenario } from "../scenario/index.ts";
 import { isMap } from "../scenario/paths.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /** Finds the failure domains that contain nothing and that nothing depends on. */
-export function unusedDomainWarnings({ scenario, raw }: Resolved, model: Model): ScenarioFinding[] {
+export function unusedDomainWarnings({ scenario, raw }: ResolvedScenario, model: Model): ScenarioFinding[] {
   const needed = neededDomains(model);
   // Ignore mentions in the title, the script, planned changes and gaps, because they do not make anything
   // depend on a domain.

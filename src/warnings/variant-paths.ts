@@ -1,8 +1,8 @@
 /** Warns about the paths of a variant that are valid, but probably misspelled. */
 import { compile, ScenarioError } from "../scenario/index.ts";
-import { type Resolved, readWithOverrides } from "../scenario/load/load.ts";
+import { type ResolvedScenario, readWithOverrides } from "../scenario/load/load.ts";
 import { type KeyPath, parsePath, pathText, valueAt } from "../scenario/paths.ts";
-import { type SettingEffect, settingEffect } from "./setting-effects.ts";
+import { type SuspectSettingEffect, suspectSettingEffect } from "./setting-effects.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
@@ -11,7 +11,7 @@ import type { ScenarioFinding } from "./warning.ts";
  * must also be valid without the entry. A numbered sibling, such as `web2` next to `web`, does not count as
  * similar.
  */
-export function mistypedVariantPathWarnings(resolved: Resolved): ScenarioFinding[] {
+export function mistypedVariantPathWarnings(resolved: ResolvedScenario): ScenarioFinding[] {
   const { variant, variantChanges, legacy } = resolved;
   if (variant === undefined || variantChanges === undefined || legacy !== undefined) return [];
   const { changes, base } = variantChanges;
@@ -24,7 +24,7 @@ export function mistypedVariantPathWarnings(resolved: Resolved): ScenarioFinding
       (other) => other === text || sharesNewEntry(base, path, parsePath(other)),
     );
     const without = withoutChanges(resolved, related);
-    const effect = without && settingEffect(without, text, value);
+    const effect = without && suspectSettingEffect(without, text, value);
     if (effect === undefined || !isSuspect(effect, path, related.length)) return [];
     if (effect.effect === "adds" && !compiles(without!)) return [];
     const figures = { ...effect, scenario: resolved.asWritten.ownName };
@@ -47,7 +47,7 @@ function sharesNewEntry(base: unknown, path: KeyPath, other: KeyPath): boolean {
 }
 
 function isSuspect(
-  { effect, parent = "", entry = "", near }: SettingEffect,
+  { effect, parent = "", entry = "", near }: SuspectSettingEffect,
   path: KeyPath,
   changes: number,
 ): boolean {
@@ -59,9 +59,9 @@ function isSuspect(
 
 /** Reads the variant without the changes at `paths`. Returns undefined if it is invalid without them. */
 function withoutChanges(
-  { asWritten, variant = "" }: Resolved,
+  { asWritten, variant = "" }: ResolvedScenario,
   paths: readonly string[],
-): Resolved | undefined {
+): ResolvedScenario | undefined {
   const removals = paths.map((path) => [pathText(["variants", variant, path]), null]);
   try {
     return readWithOverrides(asWritten, { ...asWritten.overrides, ...Object.fromEntries(removals) });
@@ -71,7 +71,7 @@ function withoutChanges(
   }
 }
 
-function compiles(resolved: Resolved): boolean {
+function compiles(resolved: ResolvedScenario): boolean {
   try {
     compile(resolved);
     return true;

@@ -3,7 +3,13 @@
  * one and to format it as a line of text.
  */
 import type { KeyPath } from "../scenario/paths.ts";
-import { CATALOG, messageOf, type WarningCode, type WarningFinding, type WarningKind } from "./catalog.ts";
+import {
+  messageOf,
+  WARNING_CATALOG,
+  type WarningCode,
+  type WarningFinding,
+  type WarningKind,
+} from "./catalog.ts";
 
 export interface Warning {
   /** The identifier of the kind of warning. Codes are stable, whereas messages may be reworded. */
@@ -48,14 +54,16 @@ export function toWarning(finding: WarningFinding): Warning {
  * wrote it.
  */
 export function kindOf({ code }: Warning): WarningKind | undefined {
-  return (Object.keys(CATALOG) as WarningKind[]).find((kind) => Object.hasOwn(CATALOG[kind], code));
+  return (Object.keys(WARNING_CATALOG) as WarningKind[]).find((kind) =>
+    Object.hasOwn(WARNING_CATALOG[kind], code),
+  );
 }
 
 /**
  * Returns `warning` labeled with the name of `variant`, for a warning that applies to that variant of a
  * comparison but not to the baseline.
  */
-export function inVariant(warning: Warning, variant: string): Warning {
+export function withVariantLabel(warning: Warning, variant: string): Warning {
   const figures = { ...warning.figures, variant };
   return { ...warning, figures, message: `In the variant ${variant}: ${warning.message}` };
 }

@@ -5,9 +5,9 @@
 
 import { mean } from "../kernel/distributions.ts";
 import type { Model } from "../model/model.ts";
-import type { Resolved, Scenario } from "../scenario/index.ts";
+import type { ResolvedScenario, Scenario } from "../scenario/index.ts";
 import { outageRecordNotes } from "../scenario/load/outage-record.ts";
-import { locate, type Problem } from "../scenario/load/problems.ts";
+import { locateDiagnostic, type Problem } from "../scenario/load/problems.ts";
 import { valueAt } from "../scenario/paths.ts";
 import { managementDefaults } from "../scenario/schema/management.ts";
 import { firstSoftwareDefaultPath, withPlatformSoftware } from "../scenario/schema/platform-software.ts";
@@ -28,7 +28,7 @@ import { ineffectiveFaultWarnings } from "./ineffective-faults.ts";
 import { convergingReplicaWarnings } from "./kubernetes/converging-replicas.ts";
 import { podClustersOf } from "./kubernetes/pod-clusters.ts";
 import { staleLabelWarnings } from "./kubernetes/stale-labels.ts";
-import { agentBehindServiceWarnings, startCycleWarnings } from "./kubernetes/start-cycles.ts";
+import { daemonSetViaServiceWarnings, startCycleWarnings } from "./kubernetes/start-cycles.ts";
 import {
   blockingBudgetWarnings,
   fullTopologyWarnings,
@@ -72,8 +72,8 @@ export interface ScenarioWarning extends Warning, Problem {
  * compiled scenario. To skip the slow checks, pass the `structural` findings of another model with the same
  * `structureKey`.
  */
-export function warningsOn(
-  resolved: Resolved,
+export function scenarioWarnings(
+  resolved: ResolvedScenario,
   model: Model,
   structural = structuralFindings(resolved.scenario, model),
 ): readonly ScenarioWarning[] {
@@ -81,7 +81,7 @@ export function warningsOn(
     .map((finding): ScenarioWarning => {
       const warning = toWarning(finding);
       const { path, atKey } = finding;
-      const problem = locate(resolved.source, { path, atKey, message: warning.message });
+      const problem = locateDiagnostic(resolved.source, { path, atKey, message: warning.message });
       const { file, line, column } = problem;
       return { ...warning, ...problem, location: { file, line, column, path: problem.path } };
     })
@@ -128,14 +128,18 @@ export function structuralFindings(scenario: Scenario, model: Model): Structural
       ...staleLabelWarnings(scenario, model, pods),
       ...blockingBudgetWarnings(model, pods),
       ...fullTopologyWarnings(model, pods),
-      ...agentBehindServiceWarnings(model, pods),
+      ...daemonSetViaServiceWarnings(model, pods),
       ...startCycleWarnings(model, pods),
       ...unreleasedPodWarnings(model, pods),
     ]),
   };
 }
 
-function findingsIn(resolved: Resolved, model: Model, structural: StructuralFindings): ScenarioFinding[] {
+function findingsIn(
+  resolved: ResolvedScenario,
+  model: Model,
+  structural: StructuralFindings,
+): ScenarioFinding[] {
   return [
     ...mistypedVariantPathWarnings(resolved),
     ...structural.capacity,
@@ -176,12 +180,12 @@ function note(text: string, path: ScenarioFinding["path"], atKey?: boolean): Sce
 }
 
 /** Warns if a scenario replays logged outages in addition to random failures. */
-function logWithRandomFailures({ record }: Resolved, { processes }: Model): ScenarioFinding[] {
+function logWithRandomFailures({ record }: ResolvedScenario, { processes }: Model): ScenarioFinding[] {
   if (record === undefined || processes.every(({ lifetime }) => mean(lifetime) === Infinity)) return [];
   return [{ code: "log-with-random-failures", parts: [], path: ["script"] }];
 }
 
-function impliedPlatformSoftware({ written, legacy }: Resolved): ScenarioFinding[] {
+function impliedPlatformSoftware({ written, legacy }: ResolvedScenario): ScenarioFinding[] {
   const path = firstSoftwareDefaultPath(written);
   if (path === undefined || legacy !== undefined || written.platformSoftware !== undefined) return [];
   const { services, domains } = withPlatformSoftware(managementDefaults(written), written);

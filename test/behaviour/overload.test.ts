@@ -1,6 +1,6 @@
 /** Checks what instances and services get on overloaded hosts, against calculations by hand. */
 import { describe, expect, test } from "vitest";
-import { REBALANCING } from "../../src/engine/mechanisms/migration/outcomes.ts";
+import { REBALANCING_MIGRATION } from "../../src/engine/mechanisms/migration/outcomes.ts";
 import { Simulation } from "../../src/engine/simulation.ts";
 import { TIMELINE_EVENTS } from "../../src/engine/timeline/table.ts";
 import { causeNames } from "../../src/model/parts.ts";
@@ -335,7 +335,7 @@ clusters:
 services: {app: {needs: large}}`;
   const { migrations, replications } = simulate(text, 1);
   expect(replications.degraded_s[0]).toBeGreaterThan(HOUR);
-  expect(new Set(migrations.reason)).toEqual(new Set([REBALANCING]));
+  expect(new Set(migrations.reason)).toEqual(new Set([REBALANCING_MIGRATION]));
 });
 
 test("limits in the wrong order are refused", () => {

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { beforeEach, expect, test, vi } from "vitest";
-import type { Contents } from "../../src/playground/contents.ts";
+import type { PlaygroundPageData } from "../../src/playground/contents.ts";
 import { PlaygroundSimulator } from "../../src/playground/simulator.ts";
 import { IncidentNarrative } from "../../src/report/narrative/incident-narrative.ts";
 import { ciTest } from "../support/cases.ts";
@@ -25,7 +25,7 @@ async function page(...args: string[]) {
   expect([code, stderr]).toEqual([0, ""]);
   const text = readFileSync(inFolder("x.html"), "utf8");
   const { document } = parseHTML(text);
-  const { openings }: Contents = JSON.parse(document.getElementById("contents")!.textContent);
+  const { openings }: PlaygroundPageData = JSON.parse(document.getElementById("contents")!.textContent);
   return { stdout, text, document, opening: openings[0] };
 }
 

@@ -90,11 +90,11 @@ async function runInProcess(
     `${REPOSITORY}/dist/src/cli/program.js`
   );
   // A short run would use one thread, so tests that compare numbers of threads could not fail.
-  const { ThreadCount }: typeof import("../../src/runner/pool/thread-count.ts") = await import(
+  const { ThreadCountEstimator }: typeof import("../../src/runner/pool/thread-count.ts") = await import(
     `${REPOSITORY}/dist/src/runner/pool/thread-count.js`
   );
-  const { wantedFor } = ThreadCount.prototype;
-  ThreadCount.prototype.wantedFor = () => Infinity;
+  const { wantedFor } = ThreadCountEstimator.prototype;
+  ThreadCountEstimator.prototype.wantedFor = () => Infinity;
   const { env, exitCode } = process;
   const folder = process.cwd();
   const listeners = SIGNALS.map((signal) => [signal, process.listeners(signal)] as const);
@@ -107,7 +107,7 @@ async function runInProcess(
     await runProgram(args);
     return { code: Number(process.exitCode ?? 0), stdout: stdout.text(), stderr: stderr.text() };
   } finally {
-    ThreadCount.prototype.wantedFor = wantedFor;
+    ThreadCountEstimator.prototype.wantedFor = wantedFor;
     stdout.release();
     stderr.release();
     process.chdir(folder);

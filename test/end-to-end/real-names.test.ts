@@ -3,7 +3,7 @@
 import { appendFileSync, cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { beforeEach, expect, test } from "vitest";
 import { CATALOG } from "../../src/analysis/advise/catalog/index.ts";
-import { siteOf } from "../../src/analysis/advise/catalog/site.ts";
+import { siteViewOf } from "../../src/analysis/advise/catalog/site.ts";
 import { SiteDesign } from "../../src/analysis/advise/design.ts";
 import { loadScenario } from "../../src/scenario/index.ts";
 import { ciTest } from "../support/cases.ts";
@@ -18,7 +18,7 @@ const importAll = (...flags: string[]) =>
   quorate(["import", ".", "-q", "-n", "2", "--method", "plain", ...flags], inFolder());
 
 function commands(): string {
-  const site = siteOf(SiteDesign.baseline(loadScenario(inFolder("scenario.yaml"))));
+  const site = siteViewOf(SiteDesign.baseline(loadScenario(inFolder("scenario.yaml"))));
   return CATALOG.flatMap((entry) => entry.propose(site).map(({ setting }) => setting.text)).join("\n");
 }
 

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { executeRun } from "../../src/runner/run.ts";
-import { runScenario } from "../../src/runner/stored/scenario.ts";
+import { describeScenarioForRun } from "../../src/runner/stored/scenario.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 import { readTable } from "../../src/storage/read-table.ts";
 import { REPLICATIONS } from "../../src/tables/tables.ts";
@@ -71,7 +71,7 @@ describe("the result files are byte-identical", () => {
   ciTest("for any batch size", async () => {
     const resolved = parseScenario(twoOfThree(), "small.yaml");
     const model = compile(resolved);
-    const scenario = runScenario(resolved, model);
+    const scenario = describeScenarioForRun(resolved, model);
     const folders: string[] = [];
     for (const batchSize of [1, 7]) {
       const folder = inFolder(`batch-${batchSize}`);

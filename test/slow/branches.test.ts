@@ -4,7 +4,7 @@
 import { expect, test } from "vitest";
 import { Simulation } from "../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../src/metrics/estimates/estimate.ts";
 import type { ServiceResult } from "../../src/metrics/estimates/result.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 import type { Interval } from "../../src/statistics/interval.ts";
@@ -32,7 +32,7 @@ function resultOf(simulation: Simulator, first: number, count: number): ServiceR
     simulation.run("branches", replication);
     record.add(simulation.take());
   }
-  return estimate(record, 0.95).services[0];
+  return estimateRun(record, 0.95).services[0];
 }
 
 function branching(): Simulator {

@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import { compareVariants } from "../../src/analysis/compare/comparison.ts";
 import { scalePlan } from "../../src/engine/rare-events/branch-plan.ts";
 import { RunAccumulator, summarizeModel } from "../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../src/metrics/estimates/estimate.ts";
 import { downtimeSavedBy } from "../../src/metrics/estimates/importance.ts";
 import type { Model } from "../../src/model/model.ts";
 import { compile, loadScenario, parseScenario } from "../../src/scenario/index.ts";
@@ -33,7 +33,7 @@ function modelOf(name: string, overrides: Record<string, unknown> = {}, variant?
  */
 function intervalsOf(records: readonly RunAccumulator[]): Named[] {
   const perVariant = records.flatMap((record, i) =>
-    estimate(record, 0.95).services.flatMap(({ name, metrics, importance }): Named[] => [
+    estimateRun(record, 0.95).services.flatMap(({ name, metrics, importance }): Named[] => [
       [`${i} ${name} availability`, metrics.availability],
       [`${i} ${name} outages`, metrics.outages_per_year],
       ...importance

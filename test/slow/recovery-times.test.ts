@@ -5,7 +5,7 @@
  * repeatable.
  */
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/catalog/platforms/index.ts";
+import { MACHINE_PLATFORMS } from "../../src/catalog/platforms/index.ts";
 import type { Model } from "../../src/model/model.ts";
 import { modelOf } from "../behaviour/timelines/scenario-builders.ts";
 import { recordZScore } from "../support/measurements.ts";
@@ -91,7 +91,7 @@ function expectBounded(times: readonly number[], distribution: Time): void {
 }
 
 it("every recovery method that a platform offers is tested", () => {
-  const listed = PLATFORMS.flatMap(({ name, recovery }) =>
+  const listed = MACHINE_PLATFORMS.flatMap(({ name, recovery }) =>
     Object.keys(recovery).map((method) => `${name}, ${method}`),
   );
   const covered = RECOVERY_CASES.map(({ platform, recovery }) => `${platform}, ${recovery}`);

@@ -6,8 +6,8 @@
 import { expect, test } from "vitest";
 import { scalePlan } from "../../src/engine/rare-events/branch-plan.ts";
 import { REPLICATIONS_MIN } from "../../src/engine/rare-events/tuning.ts";
-import { replan } from "../../src/runner/pilot.ts";
-import { DEFAULT_PRECISION_GOAL, type Plan } from "../../src/runner/precision.ts";
+import { extendForPrecision } from "../../src/runner/pilot.ts";
+import { DEFAULT_PRECISION_GOAL, type RunSizePlan } from "../../src/runner/precision.ts";
 import { compile, loadScenario, parseScenario } from "../../src/scenario/index.ts";
 import { availabilityInterval } from "../../src/statistics/availability.ts";
 import { reportMeasurement } from "../support/measurements.ts";
@@ -37,7 +37,7 @@ function sharesOf(variant: string): number[][] {
 }
 
 function runOf(pool: readonly number[][], uniform: () => number): Float64Array[] {
-  let plan: Plan = {
+  let plan: RunSizePlan = {
     goal: DEFAULT_PRECISION_GOAL,
     replications: REPLICATIONS_MIN,
     pilotReplications: 0,
@@ -49,7 +49,7 @@ function runOf(pool: readonly number[][], uniform: () => number): Float64Array[]
     const shares = pool.map(
       (serviceShares) => new Float64Array(drawn.map((replication) => serviceShares[replication])),
     );
-    plan = replan(
+    plan = extendForPrecision(
       plan,
       shares.map((serviceShares) => availabilityInterval(serviceShares, 0.95)),
     );

@@ -2,7 +2,7 @@
 import { BranchingSimulation } from "../../src/engine/rare-events/branching-simulation.ts";
 import { Simulation } from "../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../src/metrics/estimates/estimate.ts";
 import type { ServiceResult } from "../../src/metrics/estimates/result.ts";
 import type { Model } from "../../src/model/model.ts";
 import { uncertaintyOf } from "../../src/model/uncertainty/uncertain-parameters.ts";
@@ -37,5 +37,5 @@ export function estimateServices(
     simulations[sample].run(seed, replication);
     accumulator.add(simulations[sample].take());
   }
-  return { model, accumulator, services: estimate(accumulator, 0.95).services };
+  return { model, accumulator, services: estimateRun(accumulator, 0.95).services };
 }

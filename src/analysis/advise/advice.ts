@@ -1,7 +1,7 @@
 /** The result of `quorate advise`. It is the same in run.json, in `--json` output and in the library. */
 import { z } from "zod";
 import { CHANGE_KINDS, CHANGE_STATUSES } from "../../tables/schemas/advice.ts";
-import { AMOUNT_SCHEMA, DOMINANT_CAUSE, SEARCH_FIELDS } from "../designs/figures.ts";
+import { DOMINANT_CAUSE_SCHEMA, ESTIMATE_SCHEMA, SEARCH_FIELDS } from "../designs/figures.ts";
 
 const PATCH = z.record(z.string(), z.unknown());
 
@@ -21,16 +21,16 @@ const SETTING = z.object({
 /** What one design saves in downtime, money and data compared with another. */
 const SAVING = z.object({
   /** The downtime saved per year, summed over the advised services, in seconds. */
-  saving_s_per_year: AMOUNT_SCHEMA,
+  saving_s_per_year: ESTIMATE_SCHEMA,
   /**
    * The money that the lower downtime saves per year, which is the break-even price. It is null if downtime
    * has no price.
    */
-  value_per_year: AMOUNT_SCHEMA.nullable(),
+  value_per_year: ESTIMATE_SCHEMA.nullable(),
   /** The added cost per year, or null if the scenario does not price the change. */
   cost_per_year: z.number().nullable(),
   /** The reduction in data loss, in seconds of writes per year, or null if data loss is not simulated. */
-  data_loss_saving_s_per_year: AMOUNT_SCHEMA.nullable(),
+  data_loss_saving_s_per_year: ESTIMATE_SCHEMA.nullable(),
   /**
    * Whether the figures were measured again with fresh seeds. Otherwise they can be too high, because the
    * search selects the changes that look best.
@@ -126,7 +126,7 @@ const UNREPLICATED = z.object({
    * The seconds per year in which the workload has too few pods without any changes, or null if this was not
    * measured.
    */
-  downtime_s_per_year: AMOUNT_SCHEMA.nullable(),
+  downtime_s_per_year: ESTIMATE_SCHEMA.nullable(),
 });
 
 const VERDICT = z.enum(["met", "missed", "undecided"]);
@@ -151,8 +151,8 @@ export const ADVICE_MANIFEST = z.object({
    * The summed downtime per year of the advised services, without and with the plan. Null if the search was
    * interrupted before measuring it.
    */
-  downtime_s_per_year: AMOUNT_SCHEMA.nullable(),
-  advised_downtime_s_per_year: AMOUNT_SCHEMA.nullable(),
+  downtime_s_per_year: ESTIMATE_SCHEMA.nullable(),
+  advised_downtime_s_per_year: ESTIMATE_SCHEMA.nullable(),
   /**
    * The summed error budgets of the advised services. Present only if each service has an availability SLO
    * that counts all downtime.
@@ -199,7 +199,7 @@ export const ADVICE_MANIFEST = z.object({
        * The largest root causes of downtime that remain after all helpful changes, if no set of changes meets
        * the SLOs.
        */
-      dominant: z.array(DOMINANT_CAUSE),
+      dominant: z.array(DOMINANT_CAUSE_SCHEMA),
     })
     .nullable(),
   /**
@@ -217,7 +217,7 @@ export type Advice = z.infer<typeof ADVICE_MANIFEST>;
 /** One change that `advise` tried. */
 export type AdvisedChange = z.infer<typeof CHANGE>;
 /** An estimate with its confidence interval. */
-export type AdvisedAmount = z.infer<typeof AMOUNT_SCHEMA>;
+export type AdviceEstimate = z.infer<typeof ESTIMATE_SCHEMA>;
 export type AdvisedSaving = z.infer<typeof SAVING>;
 /** A large root cause or a single point of failure that remains after the recommended changes. */
 export type RemainingRisk = z.infer<typeof GAP>;
@@ -226,8 +226,8 @@ export type UnreplicatedWorkload = z.infer<typeof UNREPLICATED>;
 /** The reason why a workload must not get another replica. */
 export type ReplicaObstacle = UnreplicatedWorkload["reason"];
 /** A set of changes that together meet every SLO. */
-export type AdvisedSet = z.infer<typeof SLO_SET>;
+export type SloMeetingChangeSet = z.infer<typeof SLO_SET>;
 /** The command or procedure that makes a change on the real platform. */
-export type RealSetting = z.infer<typeof SETTING>;
+export type ChangeInstructions = z.infer<typeof SETTING>;
 export type ChangeKind = AdvisedChange["kind"];
 export type ChangeStatus = AdvisedChange["status"];

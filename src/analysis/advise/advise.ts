@@ -1,7 +1,7 @@
 /** Runs `quorate advise` on a scenario, and stores the advice in a results folder. */
 import { isScriptOnly } from "../../model/injection/without-random-faults.ts";
-import { runScenario } from "../../runner/stored/scenario.ts";
-import type { Resolved } from "../../scenario/index.ts";
+import { describeScenarioForRun } from "../../runner/stored/scenario.ts";
+import type { ResolvedScenario } from "../../scenario/index.ts";
 import { scenarioError } from "../../scenario/load/problems.ts";
 import type { RealNames } from "../../scenario/real-names.ts";
 import { ADVICE } from "../../tables/tables.ts";
@@ -17,7 +17,7 @@ import { adviceRows } from "./table.ts";
  * Returns the baseline design for the search. Throws a ScenarioError if `advise` does not support the
  * scenario.
  */
-export function advisableDesign(resolved: Resolved, realNames?: RealNames): SiteDesign {
+export function baselineDesignForAdvice(resolved: ResolvedScenario, realNames?: RealNames): SiteDesign {
   const refusal = (key: string | undefined, message: string): Error =>
     scenarioError(resolved.source, [{ path: key ? [key] : [], message, atKey: true }]);
   if (resolved.legacy !== undefined)
@@ -44,7 +44,7 @@ export async function adviseOn(
   baseline: SiteDesign,
   request: SearchRequest & SearchOptions,
 ): Promise<Advice> {
-  const scenario = runScenario(baseline.resolved, baseline.model);
+  const scenario = describeScenarioForRun(baseline.resolved, baseline.model);
   return runSearch(
     { command: "advise", table: ADVICE, scenario, real_names: baseline.realNames },
     request,

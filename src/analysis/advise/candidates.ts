@@ -6,9 +6,9 @@ import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import type { ChangeKind } from "./advice.ts";
 import type { CatalogEntry, Proposal } from "./catalog/entry.ts";
-import { siteOf } from "./catalog/site.ts";
+import { siteViewOf } from "./catalog/site.ts";
 import type { SiteDesign } from "./design.ts";
-import { stoppedWork } from "./stopped-work.ts";
+import { findBlockedOperations } from "./stopped-work.ts";
 
 /**
  * If an entry applies to more subjects than this, they are tried as one combined change, which limits the
@@ -47,7 +47,7 @@ export function candidateChangesTo(
 ): AppliedChange[] {
   return catalog.flatMap((entry) => {
     const proposals = entry
-      .propose(siteOf(design))
+      .propose(siteViewOf(design))
       .filter((proposal) => !known.some((each) => covers(each, entry, proposal)));
     return grouped(proposals, ({ option }) => option).flatMap(([, alike]) => {
       const bySubject = grouped(alike, ({ subject }) => subject).map(([, ofSubject]) => ofSubject);
@@ -60,18 +60,18 @@ export function candidateChangesTo(
 /** Proposes `candidate` again for `design`. Returns undefined if it no longer applies. */
 export function reapplyCandidate(candidate: ChangeCandidate, design: SiteDesign): AppliedChange | undefined {
   const { id } = candidate;
-  const change = changeExcludingTargets({ candidate, before: design }, []);
+  const change = changeWithoutSubjects({ candidate, before: design }, []);
   return change && { ...change, candidate: { ...change.candidate, id } };
 }
 
 /** Returns a change without the subjects `omitted`, or undefined if nothing valid remains. */
-export function changeExcludingTargets(
+export function changeWithoutSubjects(
   { candidate, before }: Omit<AppliedChange, "after">,
   omitted: readonly string[],
 ): AppliedChange | undefined {
   const { entry } = candidate;
   const proposals = entry
-    .propose(siteOf(before))
+    .propose(siteViewOf(before))
     .filter((proposal) => covers(candidate, entry, proposal) && !omitted.includes(proposal.subject));
   return proposals.length === 0 ? undefined : applied(before, entry, proposals);
 }
@@ -108,7 +108,8 @@ function applied(
   if (after !== undefined && after !== before && after.needsAsMuchAs(before)) {
     // If the change blocks the rollouts, drains or placement of only some subjects, it is retried without
     // them, so that the other subjects still get it.
-    const culprits = candidate.subjects.length > 1 ? stoppedWork(after).map(({ subject }) => subject) : [];
+    const culprits =
+      candidate.subjects.length > 1 ? findBlockedOperations(after).map(({ subject }) => subject) : [];
     const harmless = proposals.filter(({ subject }) => !culprits.includes(subject));
     const isMixed = harmless.length > 0 && harmless.length < proposals.length;
     return isMixed ? applied(before, entry, harmless) : { candidate, before, after };

@@ -1,6 +1,6 @@
 /** Defines a design, which is the user's scenario with some proposed changes applied. */
 import type { Model } from "../../model/model.ts";
-import { compile, type Resolved, ScenarioError } from "../../scenario/index.ts";
+import { compile, type ResolvedScenario, ScenarioError } from "../../scenario/index.ts";
 import { readScenario } from "../../scenario/load/load.ts";
 import { applyOverrides } from "../../scenario/load/overrides.ts";
 import type { RawMap } from "../../scenario/paths.ts";
@@ -8,7 +8,7 @@ import { importedEstateData, type RealNames, readRealNames } from "../../scenari
 import { type Patch, patchBetween } from "./patch.ts";
 
 export class SiteDesign {
-  readonly resolved: Resolved;
+  readonly resolved: ResolvedScenario;
   readonly model: Model;
   /** The patch that turns the baseline into this design. */
   readonly patch: Patch;
@@ -24,7 +24,7 @@ export class SiteDesign {
    */
   readonly #known: Map<string, SiteDesign | undefined>;
 
-  private constructor(resolved: Resolved, realNames: RealNames | undefined, baseline?: SiteDesign) {
+  private constructor(resolved: ResolvedScenario, realNames: RealNames | undefined, baseline?: SiteDesign) {
     this.baseline = baseline ?? this;
     this.#known = baseline ? baseline.#known : new Map();
     this.realNames = realNames;
@@ -36,7 +36,7 @@ export class SiteDesign {
     this.#known.set(keyOf(this.patch), this);
   }
 
-  static baseline(resolved: Resolved, realNames = readRealNames(resolved)): SiteDesign {
+  static baseline(resolved: ResolvedScenario, realNames = readRealNames(resolved)): SiteDesign {
     return new SiteDesign(resolved, realNames);
   }
 

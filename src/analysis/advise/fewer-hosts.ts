@@ -6,12 +6,12 @@ import { overloadOf } from "../../warnings/overload/overload.ts";
 import type { Evaluation } from "../designs/evaluation.ts";
 import { isOverBudget, worstVerdict } from "../designs/slo-status.ts";
 import { largestHostGroup, type ResizableHosts } from "./catalog/patches/resizing.ts";
-import { type SiteCluster, siteOf } from "./catalog/site.ts";
+import { type SiteCluster, siteViewOf } from "./catalog/site.ts";
 import type { SiteDesign } from "./design.ts";
 import type { HostReduction } from "./findings.ts";
 import { yearlyCostOf } from "./savings.ts";
 import type { Screening } from "./screening.ts";
-import { stoppedWork } from "./stopped-work.ts";
+import { findBlockedOperations } from "./stopped-work.ts";
 
 /**
  * The maximum share of a cluster's CPU and memory that may be in use at peak load, after the loss of a
@@ -37,7 +37,7 @@ export async function searchFewerHosts(
   before: SiteDesign,
 ): Promise<HostReduction | undefined> {
   screening.begin("Removing hosts", 0.65);
-  const site = siteOf(before);
+  const site = siteViewOf(before);
   const removable = site.vmClusters.flatMap((cluster) => {
     const group = largestHostGroup(site, cluster);
     const isEnlarged =
@@ -63,7 +63,7 @@ export async function searchFewerHosts(
     if (after === undefined || tried.has(after) || !after.needsAsMuchAs(before)) continue;
     tried.add(after);
     if (overloadOf(after.model, [...after.model.services.keys()]) !== undefined) continue;
-    if (stoppedWork(after).length > 0) continue;
+    if (findBlockedOperations(after).length > 0) continue;
     const sloStatuses = await screening.sloStatusesOf(after, true);
     if (worstVerdict(sloStatuses) !== "met") continue;
     const { platform } = screening;

@@ -10,10 +10,10 @@ import type { AppliedChange, ChangeCandidate } from "./candidates.ts";
 import type { SiteDesign } from "./design.ts";
 import { isInconclusive, isWorthwhile, type Saving } from "./savings.ts";
 import type { MeasuredChange } from "./screening.ts";
-import { stoppedWork } from "./stopped-work.ts";
+import { findBlockedOperations } from "./stopped-work.ts";
 
 /** A change that is not in the plan. */
-export interface UnplannedChange extends MeasuredChange {
+export interface ChangeOutsidePlan extends MeasuredChange {
   readonly status: ChangeStatus;
   /** The number of plan steps that were already applied when this change was measured. */
   readonly afterSteps: number;
@@ -22,14 +22,14 @@ export interface UnplannedChange extends MeasuredChange {
 }
 
 /** A design with its saving and its SLO verdicts. */
-export interface JudgedDesign {
+export interface DesignAssessment {
   readonly before: SiteDesign;
   readonly after: SiteDesign;
   readonly saving: Saving;
   readonly sloStatuses: SloStatuses;
 }
 
-export interface ChangeSet extends JudgedDesign {
+export interface ChangeSet extends DesignAssessment {
   readonly changes: readonly AppliedChange[];
 }
 
@@ -41,7 +41,7 @@ export interface ChangeSetsMeetingSlos {
   readonly closest?: Evaluation;
 }
 
-export interface HostReduction extends JudgedDesign {
+export interface HostReduction extends DesignAssessment {
   readonly clusters: readonly { readonly cluster: string; readonly hosts: number; readonly needed: number }[];
 }
 
@@ -50,7 +50,7 @@ export class SearchFindings {
   readonly candidates: ChangeCandidate[] = [];
   plan: MeasuredChange[] = [];
   /** The measured changes that are not in the plan, by the id of their candidate. */
-  readonly others = new Map<string, UnplannedChange>();
+  readonly others = new Map<string, ChangeOutsidePlan>();
   total: Saving | undefined;
   /**
    * The evaluations of the baseline (`now`) and of the recommended design (`advised`), with no faults left
@@ -97,7 +97,7 @@ export class SearchFindings {
 
 /** Returns whether a change blocks a rollout or a drain, or leaves a replica without a host. */
 export function blocksRolloutOrPlacement({ after }: AppliedChange): boolean {
-  return stoppedWork(after).length > 0;
+  return findBlockedOperations(after).length > 0;
 }
 
 /** The statuses of changes that help, although they are not in the plan. */

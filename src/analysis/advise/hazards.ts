@@ -2,7 +2,7 @@
  * Simulates the hazard of a change, which is an event that the change makes worse and that the scenario does
  * not model. An example is a management outage that triggers needless fencing.
  */
-import { withoutOtherFailures } from "../../model/injection/contingency.ts";
+import { withoutFailuresOrChanges } from "../../model/injection/contingency.ts";
 import type { Model } from "../../model/model.ts";
 import { scaleInterval } from "../../statistics/interval.ts";
 import { DAY, HOUR, YEAR } from "../../text/units.ts";
@@ -44,7 +44,7 @@ export async function measureHazardDowntime(
   const evaluationOf = (model: Model, hasEvents: boolean): Evaluation => {
     const services = model.services.map(({ yearly: _y, budgets: _b, recovery: _r, ...service }) => service);
     const quiet = {
-      ...withoutOtherFailures(model),
+      ...withoutFailuresOrChanges(model),
       services,
       script: hasEvents ? model.script : [],
       warmUp: 0,

@@ -3,10 +3,10 @@ import { costTotals } from "../../metrics/definitions/cost.ts";
 import { simulatesDataLoss } from "../../model/services.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { meansByParameterSampleHalf } from "../../statistics/uncertainty/parameter-samples.ts";
-import type { DowntimeResponse } from "../../statistics/uncertainty/plausible-range.ts";
+import type { DowntimeFormula } from "../../statistics/uncertainty/plausible-range.ts";
 import { YEAR } from "../../text/units.ts";
 import type { Evaluation } from "../designs/evaluation.ts";
-import { isAlwaysBetter, meanDifference } from "../designs/figures.ts";
+import { isRobustlyBetter, meanDifference } from "../designs/figures.ts";
 import type { TargetServices } from "../designs/targets.ts";
 import type { AppliedChange } from "./candidates.ts";
 import type { SiteDesign } from "./design.ts";
@@ -87,7 +87,7 @@ export function savingBetween(
   };
   const weighted = saved((evaluation) => evaluation.downtimes(targets, replications));
   const unweighted = { ...targets, weights: targets.weights.map(() => 1) };
-  const responseOf = ({ accumulator }: Evaluation): DowntimeResponse =>
+  const responseOf = ({ accumulator }: Evaluation): DowntimeFormula =>
     accumulator.responseOf(targets.services, targets.weights);
   const remaining = after.causes(targets, replications);
   const falls = [...before.causes(targets, replications)]
@@ -110,7 +110,7 @@ export function savingBetween(
       ),
     orderHolds:
       isConfirmed && weighted.sampling.lower > 0
-        ? isAlwaysBetter(responseOf(after), responseOf(before), confidence)
+        ? isRobustlyBetter(responseOf(after), responseOf(before), confidence)
         : undefined,
     replications,
     isConfirmed,

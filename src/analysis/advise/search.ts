@@ -1,7 +1,7 @@
 /** Runs the stages of the search for advice. See docs/methods/advice.md. */
 
 import { formatWholePercent } from "../../text/format/format.ts";
-import { formatRoughValue, TIME } from "../../text/format/rough.ts";
+import { formatRoughValue, TIME_SCALE } from "../../text/format/rough.ts";
 import { EvaluationRunner, type SearchControls, SearchInterrupted } from "../designs/evaluation-runner.ts";
 import { largestCauses } from "../designs/figures.ts";
 import type { DesignPool } from "../designs/pool.ts";
@@ -83,7 +83,7 @@ function provisionalAdvice({ now, plan, others }: SearchFindings, { model }: Sit
       .slice(0, 3)
       .map(
         ({ candidate, saving }) =>
-          `  about ${formatRoughValue(saving.seconds.estimate, TIME)} a year less: ${candidate.title}`,
+          `  about ${formatRoughValue(saving.seconds.estimate, TIME_SCALE)} a year less: ${candidate.title}`,
       ),
   ];
 }

@@ -1,7 +1,7 @@
 /** Lists the single points of failure of a design, grouped so that they can be compared between designs. */
 
 import { fatalLossesIn } from "../../warnings/single-points/fatal-losses.ts";
-import { SinglePoints } from "../../warnings/single-points/single-points.ts";
+import { SinglePointFinder } from "../../warnings/single-points/single-points.ts";
 import { storageSinglePoints } from "../../warnings/single-points/storage-single-points.ts";
 import type { AppliedChange } from "./candidates.ts";
 import type { SiteDesign } from "./design.ts";
@@ -20,7 +20,7 @@ export interface SinglePointGroup {
 }
 
 export function singlePointGroupsOf({ model }: SiteDesign): SinglePointGroup[] {
-  const points = new SinglePoints(model);
+  const points = new SinglePointFinder(model);
   const { certain, possible } = fatalLossesIn(model, points);
   const kindOf = (name: string): string =>
     model.domains.find((domain) => domain.name === name)?.level ?? "host";

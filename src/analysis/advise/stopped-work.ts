@@ -10,11 +10,11 @@ import { withoutRandomFaults } from "../../model/injection/without-random-faults
 import type { Model } from "../../model/model.ts";
 import { pathText } from "../../scenario/paths.ts";
 import { DAY } from "../../text/units.ts";
-import { type SiteGroup, siteOf } from "./catalog/site.ts";
+import { type SiteGroup, siteViewOf } from "./catalog/site.ts";
 import type { SiteDesign } from "./design.ts";
 
 /** A rollout, drain or placement that succeeds in the baseline, but not after a change. */
-export interface StoppedWork {
+export interface BlockedOperation {
   /** A clause that describes what is blocked, such as "drains no longer complete". */
   readonly reason: string;
   /** The label of the group that is to blame, if that is known. */
@@ -31,13 +31,13 @@ const PLACEMENTS = 8;
 /** The time allowed for a workload's test rollout, and for the test drain of each node. */
 const ALLOWED_SECONDS = { rollout: 2 * DAY, drain: DAY };
 
-const known = new WeakMap<SiteDesign, readonly StoppedWork[]>();
+const known = new WeakMap<SiteDesign, readonly BlockedOperation[]>();
 
 /**
  * Returns the rollouts, drains and placements that succeed in the baseline but not in `design`. The result is
  * cached.
  */
-export function stoppedWork(design: SiteDesign): readonly StoppedWork[] {
+export function findBlockedOperations(design: SiteDesign): readonly BlockedOperation[] {
   const { baseline, model } = design;
   const stopped = known.get(design) ?? [
     ...unplacedReplicas(design),
@@ -50,16 +50,16 @@ export function stoppedWork(design: SiteDesign): readonly StoppedWork[] {
   return stopped;
 }
 
-function unplacedReplicas(design: SiteDesign): StoppedWork[] {
+function unplacedReplicas(design: SiteDesign): BlockedOperation[] {
   const [before, after] = [design.baseline, design].map((each) => {
     const placements = sampledPlacements(each.model, PLACEMENTS);
     const meanOf = (instances: readonly number[]): number =>
       placements.flatMap((hostOf) => instances.filter((instance) => hostOf[instance] < 0)).length /
       placements.length;
-    return new Map(siteOf(each).groups.map(({ name, instances }) => [name, meanOf(instances)]));
+    return new Map(siteViewOf(each).groups.map(({ name, instances }) => [name, meanOf(instances)]));
   });
   const added = ({ name }: SiteGroup): number => (after.get(name) ?? 0) - (before.get(name) ?? 0);
-  const { groups } = siteOf(design);
+  const { groups } = siteViewOf(design);
   // Only a rise in the total counts, because in a cluster that is already too full, the placement decides
   // which group has unplaced instances.
   if (groups.reduce((sum, group) => sum + added(group), 0) < 0.5) return [];
@@ -75,9 +75,9 @@ function unplacedReplicas(design: SiteDesign): StoppedWork[] {
  * Simulates a rolling update of each changed workload and a drain of its cluster's nodes, and returns the
  * updates and drains that no longer complete. Both happen in real clusters, even if the scenario has neither.
  */
-function stoppedTestChanges(design: SiteDesign): StoppedWork[] {
+function stoppedTestChanges(design: SiteDesign): BlockedOperation[] {
   const paths = Object.keys(design.patch);
-  const changed = siteOf(design).workloads.filter(({ path }) => {
+  const changed = siteViewOf(design).workloads.filter(({ path }) => {
     const prefix = pathText(path);
     return paths.some((each) => each === prefix || each.startsWith(`${prefix}.`));
   });
@@ -119,8 +119,8 @@ function stoppedTestChanges(design: SiteDesign): StoppedWork[] {
 function stoppedRollouts(
   before: Model,
   after: Model,
-  describe: (change: number) => StoppedWork,
-): StoppedWork[] {
+  describe: (change: number) => BlockedOperation,
+): BlockedOperation[] {
   if (after.changes.length === 0) return [];
   const [old, now] = [deliveryOf(before), deliveryOf(after)];
   return [

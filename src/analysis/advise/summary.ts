@@ -2,17 +2,17 @@
 import { ownLongRunObjective } from "../../model/services.ts";
 import { scaleInterval } from "../../statistics/interval.ts";
 import { YEAR } from "../../text/units.ts";
-import { amountOf, dominantCauses, downtimeOf } from "../designs/figures.ts";
+import { dominantCauses, downtimeOf, toStoredEstimate } from "../designs/figures.ts";
 import { sloStatusesOf, worstVerdict } from "../designs/slo-status.ts";
 import type { SearchMetadata } from "../designs/store.ts";
 import { type TargetServices, targetsOf } from "../designs/targets.ts";
-import type { Advice, AdvisedChange, AdvisedSaving, AdvisedSet } from "./advice.ts";
+import type { Advice, AdvisedChange, AdvisedSaving, SloMeetingChangeSet } from "./advice.ts";
 import type { SiteDesign } from "./design.ts";
-import { type ChangeSet, HELPFUL_STATUSES, type SearchFindings, type UnplannedChange } from "./findings.ts";
+import { type ChangeOutsidePlan, type ChangeSet, HELPFUL_STATUSES, type SearchFindings } from "./findings.ts";
 import { patchBetween } from "./patch.ts";
 import { remainingRisksOf } from "./remaining-risks.ts";
 import { addedCostOf, type Saving, yearlyCostOf } from "./savings.ts";
-import { stoppedWork } from "./stopped-work.ts";
+import { findBlockedOperations } from "./stopped-work.ts";
 import { unreplicatedWorkloadsIn } from "./unreplicated.ts";
 
 /** The fields of `Advice` that do not describe how the command ran. */
@@ -26,14 +26,14 @@ export function summarizeAdvice(
   const { model } = baseline;
   const { plan, total, now, advised, sloSets, fewerHosts, verdicts } = findings;
   const targets = targetsOf(model);
-  const changeOf = (change: UnplannedChange): AdvisedChange => describeChange(change, findings, targets);
+  const changeOf = (change: ChangeOutsidePlan): AdvisedChange => describeChange(change, findings, targets);
   const others = [...findings.others.values()].sort(
     (a, b) => b.saving.weighted.estimate - a.saving.weighted.estimate,
   );
   const measured = new Set([...plan, ...others].map(({ candidate }) => candidate.id));
   const withPlan =
     advised && (verdicts.get(plan.at(-1)?.after ?? baseline) ?? sloStatusesOf(advised, confidence));
-  const setOf = (set: ChangeSet | undefined): AdvisedSet | null =>
+  const setOf = (set: ChangeSet | undefined): SloMeetingChangeSet | null =>
     set === undefined
       ? null
       : {
@@ -100,13 +100,13 @@ export function summarizeAdvice(
 }
 
 function describeChange(
-  change: UnplannedChange,
+  change: ChangeOutsidePlan,
   { plan, hazards }: SearchFindings,
   targets: TargetServices,
 ): AdvisedChange {
   const { candidate, saving, status, afterSteps, overlaps = [] } = change;
   const { id, entry, title, kind, patch, setting, hazard, precondition } = candidate;
-  const [stopped] = saving.isBound ? [] : stoppedWork(change.after);
+  const [stopped] = saving.isBound ? [] : findBlockedOperations(change.after);
   const added = hazards.get(id);
   const isHarmful = added !== undefined && added.weighted.estimate > 0;
   return {
@@ -141,10 +141,10 @@ function describeChange(
 
 function savingFields(saving: Saving, cost: number | undefined, { price }: TargetServices): AdvisedSaving {
   return {
-    saving_s_per_year: amountOf(saving.seconds),
-    value_per_year: price === undefined ? null : amountOf(scaleInterval(saving.weighted, price)),
+    saving_s_per_year: toStoredEstimate(saving.seconds),
+    value_per_year: price === undefined ? null : toStoredEstimate(scaleInterval(saving.weighted, price)),
     cost_per_year: cost ?? null,
-    data_loss_saving_s_per_year: saving.data ? amountOf(saving.data) : null,
+    data_loss_saving_s_per_year: saving.data ? toStoredEstimate(saving.data) : null,
     confirmed: saving.isConfirmed,
     replications: saving.replications,
     ...(saving.isBound && { bounded: true as const }),

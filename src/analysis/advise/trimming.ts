@@ -2,8 +2,8 @@
 
 import type { Evaluation } from "../designs/evaluation.ts";
 import { targetAndSloServices } from "../designs/targets.ts";
-import { changeExcludingTargets } from "./candidates.ts";
-import { type SiteGroup, siteOf } from "./catalog/site.ts";
+import { changeWithoutSubjects } from "./candidates.ts";
+import { type SiteGroup, siteViewOf } from "./catalog/site.ts";
 import { groupsServing } from "./dependents.ts";
 import { blocksRolloutOrPlacement } from "./findings.ts";
 import { withDowntimeMonitors } from "./monitors.ts";
@@ -26,7 +26,7 @@ export async function withNeededWorkloadsOnly(
 ): Promise<MeasuredChange> {
   const { candidate, before, saving } = change;
   if (!candidate.entry.isPerWorkload) return change;
-  const groups = siteOf(before).workloads.filter(({ label }) => candidate.subjects.includes(label));
+  const groups = siteViewOf(before).workloads.filter(({ label }) => candidate.subjects.includes(label));
   const serving = new Map(
     targetAndSloServices(before.model).map((service) => [service, groupsServing(before.model, service)]),
   );
@@ -126,7 +126,7 @@ async function equivalentWithout(
   whole: MeasuredChange,
   omitted: readonly string[],
 ): Promise<MeasuredChange | undefined> {
-  const smaller = omitted.length > 0 && changeExcludingTargets(whole, omitted);
+  const smaller = omitted.length > 0 && changeWithoutSubjects(whole, omitted);
   if (!smaller || blocksRolloutOrPlacement(smaller)) return undefined;
   const [part] = await screening.race([smaller]);
   if (!isWorthwhile(part.saving, screening.threshold)) return undefined;

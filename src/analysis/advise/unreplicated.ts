@@ -7,7 +7,7 @@ import { downtimeOf } from "../designs/figures.ts";
 import { targetsOf } from "../designs/targets.ts";
 import type { UnreplicatedWorkload } from "./advice.ts";
 import { replicaObstacle } from "./catalog/kubernetes/workload-safety.ts";
-import { isRedundant, type SiteGroup, siteOf } from "./catalog/site.ts";
+import { isRedundant, type SiteGroup, siteViewOf } from "./catalog/site.ts";
 import { groupsVitalTo } from "./dependents.ts";
 import type { SiteDesign } from "./design.ts";
 import { withDowntimeMonitors } from "./monitors.ts";
@@ -26,7 +26,7 @@ function withheldIn(design: SiteDesign): { group: SiteGroup; entry: Unreplicated
     name: model.services[service].name,
     groups: groupsVitalTo(model, service),
   }));
-  return siteOf(design)
+  return siteViewOf(design)
     .allWorkloads.flatMap((group) => {
       const [reason, redundant] = [replicaObstacle(group), isRedundant(group)];
       const isReplicated = redundant && (group.areMembers || group.workload?.kind !== "Deployment");

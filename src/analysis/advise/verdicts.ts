@@ -3,7 +3,7 @@
  */
 
 import { executeRun } from "../../runner/run.ts";
-import { runScenario } from "../../runner/stored/scenario.ts";
+import { describeScenarioForRun } from "../../runner/stored/scenario.ts";
 import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
 import { type SloStatus, sloStatusesOf, worstVerdict } from "../designs/slo-status.ts";
 import type { SearchFindings } from "./findings.ts";
@@ -38,7 +38,7 @@ export async function recordFinalVerdicts(
       (use > CLEAR_USE.below && use < CLEAR_USE.above);
     if (!sloStatuses.some(isClose)) continue;
     runner.begin("Judging the SLOs");
-    const { result } = await executeRun(runScenario(resolved, model), model, {
+    const { result } = await executeRun(describeScenarioForRun(resolved, model), model, {
       seed,
       confidence,
       workers: runner.pool.workers,

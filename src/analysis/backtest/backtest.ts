@@ -7,23 +7,23 @@ import type { Model } from "../../model/model.ts";
 import type { Log, Period } from "../../scenario/logs/log.ts";
 import { totalLength } from "../../scenario/logs/periods.ts";
 import {
+  BACKTEST_STATISTICS,
+  type BacktestStatistic,
   groupOutagesIntoFailures,
-  MEASURES,
-  type Measure,
   outageStatistics,
 } from "../../scenario/logs/statistics.ts";
-import { WITHIN_RANGE } from "../../scenario/uncertainty/range.ts";
+import { RANGE_PROBABILITY } from "../../scenario/uncertainty/range.ts";
 import { monteCarloPValues, type PValues } from "../../statistics/monte-carlo-test.ts";
 import { log1p } from "../../statistics/numerics/elementary.ts";
 import { poissonRateInterval } from "../../statistics/rate.ts";
 import { type CauseCount, causesInLog, tallyCauses } from "./causes.ts";
-import { type Coverage, mapLogToModel, type Observation } from "./observation.ts";
+import { type LogCoverageOptions, type MappedOutageLog, mapLogToModel } from "./observation.ts";
 import { type BacktestRunOptions, backtestSetupOf, simulateBacktest } from "./replications.ts";
-import type { Subject } from "./subjects.ts";
+import type { BacktestSubject } from "./subjects.ts";
 
-export type BacktestOptions = Coverage & BacktestRunOptions;
+export type BacktestOptions = LogCoverageOptions & BacktestRunOptions;
 
-export interface Backtest {
+export interface BacktestResult {
   readonly period: Period;
   /** The number of simulated replications. */
   readonly histories: number;
@@ -42,7 +42,7 @@ export interface Backtest {
   readonly notes: readonly string[];
 }
 
-export interface TestedSubject extends Subject {
+export interface TestedSubject extends BacktestSubject {
   readonly figures: readonly TestedStatistic[];
   /**
    * The range of per-component MTBFs that is consistent with the log, in seconds, for all causes combined.
@@ -58,7 +58,7 @@ export interface TestedSubject extends Subject {
 }
 
 export interface TestedStatistic extends PValues {
-  readonly measure: Measure;
+  readonly measure: BacktestStatistic;
   /** The value observed in the log. */
   readonly had: number;
   /**
@@ -95,7 +95,7 @@ export const EXPECTED_COVERAGE = 0.95;
  * Simulates the period of `log` and compares the results with the log. Rejects with a UsageError if the log
  * has no data about the model's components.
  */
-export async function backtest(model: Model, log: Log, options: BacktestOptions): Promise<Backtest> {
+export async function backtest(model: Model, log: Log, options: BacktestOptions): Promise<BacktestResult> {
   const observation = mapLogToModel(model, log, options);
   const setup = backtestSetupOf(model, observation, options);
   const replications = await simulateBacktest(setup, options);
@@ -112,18 +112,24 @@ export async function backtest(model: Model, log: Log, options: BacktestOptions)
 }
 
 /** Tests each statistic of the observed log against its distribution over the simulated `replications`. */
-export function testLogAgainstSimulation(observation: Observation, replications: readonly SimulatedLog[]) {
+export function testLogAgainstSimulation(
+  observation: MappedOutageLog,
+  replications: readonly SimulatedLog[],
+) {
   const { subjects, outages, coversAll } = observation;
   const rows = [outages.flatMap(outageStatistics), ...replications.map(({ figures }) => figures)];
   const columns = subjects.flatMap(({ parts }, subject) => {
-    const valuesOf = (measure: Measure) =>
-      Float64Array.from(rows, (row) => row[subject * MEASURES.length + MEASURES.indexOf(measure)]);
+    const valuesOf = (measure: BacktestStatistic) =>
+      Float64Array.from(
+        rows,
+        (row) => row[subject * BACKTEST_STATISTICS.length + BACKTEST_STATISTICS.indexOf(measure)],
+      );
     const counts = valuesOf("count");
     // If the outage log may not cover every component, test a group of components only if it has a failure.
     // Row 0 is the real log. The other rows are simulated logs, which get the same filter so that the
     // comparison is fair.
     const isTested = (row: number) => coversAll || counts[row] > 0;
-    const measures = MEASURES.filter(
+    const measures = BACKTEST_STATISTICS.filter(
       (measure) => parts.length > 1 || (measure !== "together" && measure !== "most"),
     );
     return measures.map((measure) => ({ subject, measure, values: valuesOf(measure), isTested }));
@@ -139,9 +145,9 @@ export function testLogAgainstSimulation(observation: Observation, replications:
     const { lower, upper } = poissonRateInterval(
       groupOutagesIntoFailures(outages[subject]).length - given,
       1,
-      WITHIN_RANGE,
+      RANGE_PROBABILITY,
     );
-    const exposure = exposureOf(observation, subject);
+    const exposure = observedUptimeOf(observation, subject);
     const ongoing = outages[subject].find(
       ({ end, isEndGuessed }) => end >= observation.view.until && !isEndGuessed,
     );
@@ -168,7 +174,7 @@ export function testLogAgainstSimulation(observation: Observation, replications:
  * Returns a transformation that reduces the skewness of a statistic: logarithmic for durations, and the
  * square root for counts.
  */
-function unskewed(measure: Measure): (value: number) => number {
+function unskewed(measure: BacktestStatistic): (value: number) => number {
   return measure === "median" || measure === "total" ? log1p : Math.sqrt;
 }
 
@@ -182,15 +188,15 @@ function unskewed(measure: Measure): (value: number) => number {
  * - `failures`: the confidence interval of the expected failure count, estimated from the rest of the log.
  */
 function testedStatistic(
-  { measure, values, chance, chanceOfAny }: PValues & { measure: Measure; values: Float64Array },
+  { measure, values, chance, chanceOfAny }: PValues & { measure: BacktestStatistic; values: Float64Array },
   given: number,
   failures: ValueBounds,
 ): TestedStatistic {
   const had = values[0];
   const sorted = values.subarray(1).filter(Number.isFinite).sort();
   const mean = sorted.reduce((sum, value) => sum + value, 0) / sorted.length;
-  const typical = centralRange(sorted, WITHIN_RANGE);
-  const factors: Partial<Record<Measure, ValueBounds>> = {
+  const typical = centralRange(sorted, RANGE_PROBABILITY);
+  const factors: Partial<Record<BacktestStatistic, ValueBounds>> = {
     count: { lower: failures.lower / (mean - given), upper: failures.upper / (mean - given) },
     median: { lower: had / typical.upper, upper: had / typical.lower },
   };
@@ -216,7 +222,7 @@ function centralRange(sorted: Float64Array, share: number): ValueBounds {
  * Returns the uptime that the outage log covers, in seconds, summed over one group of components. `subject`
  * is the index of the group.
  */
-export function exposureOf({ subjects, view, outages }: Observation, subject: number): number {
+export function observedUptimeOf({ subjects, view, outages }: MappedOutageLog, subject: number): number {
   const periods = subjects[subject].parts.flatMap((part) => view.parts.get(part)?.periods ?? []);
   const watched = totalLength(periods);
   return Math.max(0, watched - outages[subject].reduce((sum, { start, end }) => sum + end - start, 0));

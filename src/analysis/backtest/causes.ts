@@ -6,7 +6,7 @@
 import { groupOutagesIntoFailures, SAME_FAILURE_WINDOW } from "../../scenario/logs/statistics.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { HOUR } from "../../text/units.ts";
-import type { Observation } from "./observation.ts";
+import type { MappedOutageLog } from "./observation.ts";
 
 export interface CauseCount {
   readonly cause: string;
@@ -32,7 +32,7 @@ const LEVELS = ["domain", "host", "instance", "service"];
  * attributed to a change (such as a deployment) at that time, or to a simultaneous failure of a dependency,
  * such as a host's failure domain.
  */
-export function causesInLog({ subjects, outages, changes }: Observation, subject: number): CauseCount[] {
+export function causesInLog({ subjects, outages, changes }: MappedOutageLog, subject: number): CauseCount[] {
   const level = (i: number) => LEVELS.indexOf(subjects[i].kind);
   const below = subjects.flatMap(({ name }, i) =>
     (level(i) < level(subject) ? outages[i] : []).map(({ start }) => ({

@@ -20,14 +20,14 @@ import {
   recordedOutages,
   SAME_FAILURE_WINDOW,
 } from "../../scenario/logs/statistics.ts";
-import { formatMoment } from "../../text/format/moment.ts";
-import { hostSpellings } from "../../text/host-names.ts";
+import { formatUtcTime } from "../../text/format/moment.ts";
+import { canonicalHostNames } from "../../text/host-names.ts";
 import { DAY, YEAR } from "../../text/units.ts";
 import { UsageError } from "../../usage-error.ts";
-import { partsByName, type Subject, subjectsNamed, subjectsOf } from "./subjects.ts";
+import { type BacktestSubject, componentLookupFor, subjectsNamed, subjectsOf } from "./subjects.ts";
 
 /** The user's description of what an outage log covers. */
-export interface Coverage extends Partial<Period>, Pick<LogOptions, "missingEnd"> {
+export interface LogCoverageOptions extends Partial<Period>, Pick<LogOptions, "missingEnd"> {
   /**
    * The names of the subjects (groups of components) that the log covers. The default is every subject that
    * the log mentions.
@@ -44,10 +44,10 @@ export interface Coverage extends Partial<Period>, Pick<LogOptions, "missingEnd"
   readonly planned?: boolean;
 }
 
-export interface Observation {
+export interface MappedOutageLog {
   /** The observation period, in seconds since the Unix epoch. All other times are relative to its start. */
   readonly period: Period;
-  readonly subjects: readonly Subject[];
+  readonly subjects: readonly BacktestSubject[];
   /**
    * Whether the log is known to cover every group of components in `subjects`, so that a group without log
    * entries had no outages.
@@ -80,7 +80,7 @@ export interface Observation {
 const PERIOD_MAX = 100 * YEAR;
 
 /** Maps `log` onto the components of `model`. Throws a UsageError if the log has no data about them. */
-export function mapLogToModel(model: Model, log: Log, coverage: Coverage): Observation {
+export function mapLogToModel(model: Model, log: Log, coverage: LogCoverageOptions): MappedOutageLog {
   const allSubjects = subjectsOf(model);
   const specified = coverage.of && subjectsNamed(allSubjects, coverage.of);
   const isEmpty = componentNamesInLog(log).length === 0;
@@ -171,10 +171,10 @@ const INFERRED_PERIOD_NOTE =
 function partOf(
   model: Model,
   log: Log,
-  specified: readonly Subject[] | undefined,
+  specified: readonly BacktestSubject[] | undefined,
   renamed: (name: string) => string,
 ) {
-  const byName = partsByName(model);
+  const byName = componentLookupFor(model);
   const find = (name: string) => byName(renamed(name));
   const names = componentNamesInLog(log);
   const { name: subject = "", parts = [] } = specified?.length === 1 ? specified[0] : {};
@@ -183,7 +183,7 @@ function partOf(
       "the log has no component column; specify the column with --part, or a single service with --of",
     );
   if (parts.length === 0 || names.some((name) => find(name) !== undefined)) return find;
-  const spellings = hostSpellings(names);
+  const spellings = canonicalHostNames(names);
   const assigned = new Map([...new Set(spellings.values())].map((name, i) => [name, parts[i]]));
   if (assigned.size > parts.length)
     throw new UsageError(
@@ -199,10 +199,10 @@ function partOf(
  * cover them.
  */
 function subjectsIn(
-  subjects: readonly Subject[],
+  subjects: readonly BacktestSubject[],
   { byPart, watched }: Outages<number>,
   areSpecified: boolean,
-): Subject[] {
+): BacktestSubject[] {
   const hasInstances = subjects.some(
     ({ kind, parts }) => kind === "instance" && parts.some((part) => byPart.has(part)),
   );
@@ -223,7 +223,7 @@ function periodOf(
   log: Log,
   specified: Partial<Period>,
   { byPart, watched }: Outages<number>,
-  subjects: readonly Subject[],
+  subjects: readonly BacktestSubject[],
 ) {
   const starts = subjects
     .flatMap(({ parts }) => parts.flatMap((part) => byPart.get(part) ?? []))
@@ -241,12 +241,12 @@ function periodOf(
     until: known.until ?? starts[starts.length - 1] - SAME_FAILURE_WINDOW + 1,
   };
   if (!(counted.from < counted.until)) {
-    const has = `the log runs from ${formatMoment(log.first)} to ${formatMoment(log.last)}`;
+    const has = `the log runs from ${formatUtcTime(log.first)} to ${formatUtcTime(log.last)}`;
     throw new UsageError(`the observation period is empty or unknown (${has}); specify --from and --until`);
   }
   if (period.until - period.from > PERIOD_MAX)
     throw new UsageError(
-      `the observation period starts at ${formatMoment(period.from)} and is longer than 100 years; specify a later --from`,
+      `the observation period starts at ${formatUtcTime(period.from)} and is longer than 100 years; specify a later --from`,
     );
   return { period, counted };
 }
@@ -262,8 +262,8 @@ function clockOf({ first, resolution }: Log, period: Period): (time: number) => 
 
 function viewOf(
   log: Log,
-  { shortest }: Coverage,
-  subjects: readonly Subject[],
+  { shortest }: LogCoverageOptions,
+  subjects: readonly BacktestSubject[],
   watched: Outages<number>["watched"],
   period: Period,
   counted: Period,

@@ -9,7 +9,7 @@ import type { Zone } from "../../scenario/logs/zones.ts";
 import { parameterSampleOf, SAMPLE_HALF_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { DAY } from "../../text/units.ts";
-import type { Observation } from "./observation.ts";
+import type { MappedOutageLog } from "./observation.ts";
 
 export interface BacktestRunOptions {
   readonly seed: string;
@@ -35,7 +35,7 @@ const REPLICATIONS_MAX = 20 * SAMPLE_HALF_COUNT;
  */
 export function backtestSetupOf(
   model: Model,
-  observation: Observation,
+  observation: MappedOutageLog,
   { seed, zone }: BacktestRunOptions,
 ): BacktestSetup {
   const { period, view, given, withPlanned, unnoticed } = observation;

@@ -8,10 +8,10 @@ import { Parts } from "../../model/parts.ts";
 import { partFinder } from "../../scenario/logs/part-names.ts";
 import { quoted } from "../../scenario/logs/problems.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { suggestion } from "../../text/nearest.ts";
+import { spellingSuggestionText } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
-export interface Subject {
+export interface BacktestSubject {
   readonly name: string;
   readonly kind: "host" | "domain" | "service" | "instance";
   /** The components whose outages are counted together, by their model-wide component numbers. */
@@ -22,10 +22,10 @@ export interface Subject {
  * Returns all subjects of the model, which are the groups of components whose outages a backtest counts
  * together.
  */
-export function subjectsOf(model: Model): Subject[] {
+export function subjectsOf(model: Model): BacktestSubject[] {
   const { hosts, domains, services, instances, clusters, groups } = model;
   const parts = new Parts(model);
-  const of = (kind: Subject["kind"], names: readonly string[]): Subject[] =>
+  const of = (kind: BacktestSubject["kind"], names: readonly string[]): BacktestSubject[] =>
     grouped([...names.keys()], (index) => names[index]).map(([name, indices]) => ({
       name,
       kind,
@@ -56,7 +56,7 @@ export function subjectsOf(model: Model): Subject[] {
  * Returns a function that resolves a name in a log to a component number. Hosts take precedence, followed by
  * domains, services and instances.
  */
-export function partsByName(model: Model): (name: string) => number | undefined {
+export function componentLookupFor(model: Model): (name: string) => number | undefined {
   const parts = new Parts(model);
   const finders = (["host", "domain", "service", "instance"] as const).map((kind) => {
     const find = partFinder(model[`${kind}s`].map(({ name }) => name));
@@ -72,15 +72,18 @@ export function partsByName(model: Model): (name: string) => number | undefined 
  * Returns the subjects (groups of components) that match `names`. The name `hosts` matches all hosts, and a
  * cluster's name matches its hosts. Throws a UsageError for a name that matches nothing.
  */
-export function subjectsNamed(subjects: readonly Subject[], names: readonly string[]): Subject[] {
-  const isCalled = ({ name: fullName, kind }: Subject, name: string) =>
+export function subjectsNamed(
+  subjects: readonly BacktestSubject[],
+  names: readonly string[],
+): BacktestSubject[] {
+  const isCalled = ({ name: fullName, kind }: BacktestSubject, name: string) =>
     [fullName, fullName.slice(fullName.indexOf("/") + 1), `${kind}s`].includes(name) ||
     fullName === `${name} hosts`;
   const unmatched = names.find((name) => !subjects.some((subject) => isCalled(subject, name)));
   if (unmatched !== undefined) {
     const known = subjects.map(({ name }) => name);
     throw new UsageError(
-      `--of: the scenario has nothing named ${quoted(unmatched)}; ${suggestion(unmatched, known)}`,
+      `--of: the scenario has nothing named ${quoted(unmatched)}; ${spellingSuggestionText(unmatched, known)}`,
     );
   }
   return subjects.filter((subject) => names.some((name) => isCalled(subject, name)));

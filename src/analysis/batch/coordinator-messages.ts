@@ -5,16 +5,16 @@
  */
 import type { MessagePort } from "node:worker_threads";
 import type { TaskFailure } from "../../../workers/task.ts";
-import type { Request } from "../../runner/checkpoints/request.ts";
+import type { StoredRequest } from "../../runner/checkpoints/request.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 import type { BatchMember } from "./members.ts";
 
 export interface CoordinatorTask {
-  readonly request: Request;
+  readonly request: StoredRequest;
   readonly options: BatchMember["options"] & { readonly folder: string };
   readonly writesReport: boolean;
   readonly reportsProgress: boolean;
-  /** Carries `CoordinatorMessage` to the main thread, and `MainMessage` back. */
+  /** Carries `CoordinatorMessage` to the main thread, and `MainThreadMessage` back. */
   readonly port: MessagePort;
 }
 
@@ -38,7 +38,7 @@ export type CoordinatorMessage =
   | { readonly kind: "progress"; readonly progress: ProgressValues };
 
 /** A message from the main thread to a coordinator. */
-export type MainMessage =
+export type MainThreadMessage =
   | { readonly kind: "abort" }
   | {
       readonly kind: "answer";

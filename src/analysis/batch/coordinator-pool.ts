@@ -13,7 +13,7 @@ import type {
   CoordinatorFailure,
   CoordinatorMessage,
   CoordinatorTask,
-  MainMessage,
+  MainThreadMessage,
   ProgressValues,
 } from "./coordinator-messages.ts";
 import { type BatchMember, requestFor } from "./members.ts";
@@ -105,7 +105,7 @@ export class CoordinatorPool extends WorkerPool<CoordinatorTask, RunOutcome, Coo
   }
 }
 
-function send(port: MessagePort, message: MainMessage): void {
+function send(port: MessagePort, message: MainThreadMessage): void {
   port.postMessage(message);
 }
 

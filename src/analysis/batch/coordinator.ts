@@ -7,15 +7,15 @@ import type { Model } from "../../model/model.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 import type { PooledRunner } from "../../runner/pool/replication-pool.ts";
 import { executeRun, type RunOutcome } from "../../runner/run.ts";
-import { runScenario } from "../../runner/stored/scenario.ts";
+import { describeScenarioForRun } from "../../runner/stored/scenario.ts";
 import { compile, parseScenario } from "../../scenario/index.ts";
-import { codeOf, ResultsError } from "../../storage/results-error.ts";
+import { ResultsError, systemErrorCode } from "../../storage/results-error.ts";
 import { SCENARIO_FILE } from "../../storage/run-folder.ts";
 import type {
   CoordinatorFailure,
   CoordinatorMessage,
   CoordinatorTask,
-  MainMessage,
+  MainThreadMessage,
   ProgressValues,
   RunnerMethod,
 } from "./coordinator-messages.ts";
@@ -46,7 +46,7 @@ export async function runInCoordinator(
       : compile(resolved);
     const { runner, signal } = connect(port, model, options.workers);
     const onProgress = reportsProgress ? progressSender(port) : undefined;
-    const value = await executeRun(runScenario(resolved, model, file), model, {
+    const value = await executeRun(describeScenarioForRun(resolved, model, file), model, {
       ...options,
       runner,
       signal,
@@ -57,13 +57,17 @@ export async function runInCoordinator(
     if (writesReport && !signal.aborted) await writeReport(options.folder).catch(() => {});
     return { ok: true, value };
   } catch (error) {
-    return { ...toTaskFailure(error), isAboutResults: error instanceof ResultsError, code: codeOf(error) };
+    return {
+      ...toTaskFailure(error),
+      isAboutResults: error instanceof ResultsError,
+      code: systemErrorCode(error),
+    };
   } finally {
     port.close();
   }
 }
 
-type Answer = Extract<MainMessage, { kind: "answer" }>["result"];
+type Answer = Extract<MainThreadMessage, { kind: "answer" }>["result"];
 
 /**
  * Returns a runner that forwards its calls to the shared workers through the main thread, and a signal that
@@ -78,7 +82,7 @@ function connect(
   const pending = new Map<number, (answer: Answer) => void>();
   let calls = 0;
   let threads = 1;
-  port.on("message", (message: MainMessage) => {
+  port.on("message", (message: MainThreadMessage) => {
     if (message.kind === "abort") return controller.abort();
     threads = message.threads;
     pending.get(message.id)?.(message.result);

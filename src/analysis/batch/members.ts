@@ -6,13 +6,13 @@ import {
   checkpointKeyOf,
   earlierResultIn,
   isSameWork,
-  type Request,
+  type StoredRequest,
 } from "../../runner/checkpoints/request.ts";
 import type { RunnerOptions } from "../../runner/options.ts";
 import { requestOf } from "../../runner/session.ts";
 import { entryExists } from "../../storage/folder/entries.ts";
-import { createRunFolder } from "../../storage/folder/output.ts";
-import { occupiedMessage, storedCommand } from "../../storage/folder/stored-command.ts";
+import { prepareRunFolder } from "../../storage/folder/output.ts";
+import { folderOccupiedMessage, storedCommand } from "../../storage/folder/stored-command.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { REQUEST_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
 import { formatCount } from "../../text/format/format.ts";
@@ -24,7 +24,7 @@ export interface BatchMember extends CompiledScenario {
   readonly options: Omit<RunnerOptions, "folder" | "signal" | "onProgress">;
 }
 
-export function requestFor(member: BatchMember): Request {
+export function requestFor(member: BatchMember): StoredRequest {
   return requestOf("run", [member], member.options);
 }
 
@@ -38,7 +38,7 @@ export function prepareFolders(batch: string, members: readonly BatchMember[], i
     const folder = join(batch, member.folder);
     const command = storedCommand(folder);
     if (command === undefined) continue;
-    if (command !== "run") throw new ResultsError(occupiedMessage(folder, command));
+    if (command !== "run") throw new ResultsError(folderOccupiedMessage(folder, command));
     const request = requestFor(member);
     if (entryExists(join(folder, UNFINISHED_FOLDER))) staleCheckpointKeys(folder, request, isShard);
     const earlier = member.options.resumes ? earlierResultIn(folder) : undefined;
@@ -51,7 +51,7 @@ export function prepareFolders(batch: string, members: readonly BatchMember[], i
     throw new ResultsError(
       `${largest.folder} already has ${formatCount(largest.replications)} replications; request at least that many`,
     );
-  for (const member of members) createRunFolder(join(batch, member.folder));
+  for (const member of members) prepareRunFolder(join(batch, member.folder));
 }
 
 /** Returns whether the folder of `member` already holds the complete result that the batch requests. */
@@ -59,7 +59,7 @@ export function isFinished(batch: string, member: BatchMember): boolean {
   const folder = join(batch, member.folder);
   if (entryExists(join(folder, UNFINISHED_FOLDER, REQUEST_FILE))) return false;
   const earlier = earlierResultIn(folder);
-  const identity = (request: Request): string =>
+  const identity = (request: StoredRequest): string =>
     JSON.stringify([checkpointKeyOf(request), request.confidence, request.replications]);
   return (
     earlier !== undefined &&

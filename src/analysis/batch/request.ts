@@ -1,24 +1,31 @@
 /** Defines the request.json of a batch, which stores every scenario so that the batch can be resumed. */
 import { join } from "node:path";
 import { z } from "zod";
-import { REQUEST, type Request, readWithChecksum, requestIn } from "../../runner/checkpoints/request.ts";
-import { runsBelow } from "../../storage/folder/batch-files.ts";
+import {
+  REQUEST_SCHEMA,
+  readRequestInFolder,
+  readWithChecksum,
+  type StoredRequest,
+} from "../../runner/checkpoints/request.ts";
+import { singleRunSubfolders } from "../../storage/folder/batch-files.ts";
 import { verifiedPath } from "../../storage/folder/checksums.ts";
 import { entryExists, isFolder } from "../../storage/folder/entries.ts";
 import { storedCommand } from "../../storage/folder/stored-command.ts";
-import { BATCH_MEMBER_FOLDER, variantFolder } from "../../storage/folder/variant-folder.ts";
-import { PROVENANCE, readableProvenance } from "../../storage/provenance.ts";
+import { BATCH_MEMBER_FOLDER_PATTERN, variantFolder } from "../../storage/folder/variant-folder.ts";
+import { PROVENANCE_SCHEMA, readableProvenance } from "../../storage/provenance.ts";
 import { readJson } from "../../storage/read-json.ts";
 import { damagedFileError, ResultsError } from "../../storage/results-error.ts";
-import { REQUEST_FILE, SOURCE_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
+import { REQUEST_FILE, SCENARIO_PATHS_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
 
-const BATCH_REQUEST = PROVENANCE.extend({
+const BATCH_REQUEST = PROVENANCE_SCHEMA.extend({
   command: z.literal("batch"),
   runs: z
     .array(
       z.object({
-        folder: z.string().regex(BATCH_MEMBER_FOLDER),
-        request: REQUEST.refine(({ command, scenarios }) => command === "run" && scenarios.length === 1),
+        folder: z.string().regex(BATCH_MEMBER_FOLDER_PATTERN),
+        request: REQUEST_SCHEMA.refine(
+          ({ command, scenarios }) => command === "run" && scenarios.length === 1,
+        ),
       }),
     )
     .min(1),
@@ -55,28 +62,28 @@ export function resumableBatchIn(folder: string): ResumableBatch | undefined {
 }
 
 function separateRunsIn(folder: string): ResumableBatch | undefined {
-  const names = isFolder(join(folder, "/")) ? runsBelow(folder) : [];
+  const names = isFolder(join(folder, "/")) ? singleRunSubfolders(folder) : [];
   // Runs in automatically named folders, such as those in results/, come from unrelated commands and do not
   // form a batch.
-  if (names.length < 2 || names.some((name) => entryExists(join(folder, name, SOURCE_FILE))))
+  if (names.length < 2 || names.some((name) => entryExists(join(folder, name, SCENARIO_PATHS_FILE))))
     return undefined;
   return { runs: names.map((name) => ({ folder: name, request: ownRequest(folder, name) })), extends: true };
 }
 
-function ownRequest(batch: string, member: string): Request {
-  if (!BATCH_MEMBER_FOLDER.test(member))
+function ownRequest(batch: string, member: string): StoredRequest {
+  if (!BATCH_MEMBER_FOLDER_PATTERN.test(member))
     throw new ResultsError(
       `${join(batch, member)} cannot be part of a batch; rename it with only letters, digits, hyphens and underscores`,
     );
-  return requestIn(join(batch, member));
+  return readRequestInFolder(join(batch, member));
 }
 
 /**
  * Returns the folder in which a scenario is resumed, which is normally `member`. If `member` lay beside the
  * batch folder and is missing, for example because the batch was moved, returns a subfolder of the batch.
  */
-function currentFolder(batch: string, member: string, { scenarios }: Request): string {
-  const isLost = member.startsWith("../") && !entryExists(join(batch, member, SOURCE_FILE));
+function currentFolder(batch: string, member: string, { scenarios }: StoredRequest): string {
+  const isLost = member.startsWith("../") && !entryExists(join(batch, member, SCENARIO_PATHS_FILE));
   const current = isLost ? variantFolder(scenarios[0].name) : member;
   const path = join(batch, current);
   if (entryExists(path) && !isFolder(path)) throw damagedFileError(path, "it is not a folder");

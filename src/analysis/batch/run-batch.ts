@@ -11,7 +11,7 @@ import type { MultiRunOptions } from "../../runner/options.ts";
 import type { RunOutcome } from "../../runner/run.ts";
 import { runShard } from "../../runner/run-shard.ts";
 import { closeAndThrow } from "../../storage/closing.ts";
-import { Output } from "../../storage/folder/output.ts";
+import { LockedResultsFolder } from "../../storage/folder/output.ts";
 import { currentProvenance } from "../../storage/provenance.ts";
 import { REQUEST_FILE, writeJson } from "../../storage/run-folder.ts";
 import { sha256 } from "../../storage/sha256.ts";
@@ -20,7 +20,7 @@ import { type BatchMember, isFinished, prepareFolders, requestFor } from "./memb
 import { BatchProgress, runInConcurrentSlots } from "./overlap.ts";
 import type { BatchRequest } from "./request.ts";
 import { SharedWorkers } from "./shared-workers.ts";
-import { type BatchFindings, storedRun, writeBatchTables } from "./tables.ts";
+import { type BatchFindings, readScenarioResult, writeBatchTables } from "./tables.ts";
 
 export interface BatchSetup extends Pick<MultiRunOptions, "signal" | "onProgress"> {
   readonly folder: string;
@@ -73,7 +73,7 @@ async function runMembers(
   let coordinators: CoordinatorPool | undefined;
   const outcomeOf = async (member: BatchMember, i: number, folder: string): Promise<RunOutcome> => {
     if (resumes && isFinished(options.folder, member))
-      return { result: (await storedRun(folder)).result, replaced: false };
+      return { result: (await readScenarioResult(folder)).result, replaced: false };
     coordinators ??= new CoordinatorPool(count);
     const pool = coordinators;
     return workers.use(member, (runner) =>
@@ -129,7 +129,7 @@ async function withBatchFolder<T>(
   members: readonly BatchMember[],
   { folder }: BatchSetup,
   makes: "result" | "part",
-  work: (output: Output, request: BatchRequest) => Promise<T>,
+  work: (output: LockedResultsFolder, request: BatchRequest) => Promise<T>,
 ): Promise<T> {
   const request: BatchRequest = {
     ...currentProvenance(members[0].options.version),
@@ -137,7 +137,7 @@ async function withBatchFolder<T>(
     runs: members.map((member) => ({ folder: member.folder, request: requestFor(member) })),
   };
   const key = sha256(request.runs.map((run) => checkpointKeyOf(run.request))).slice(0, 16);
-  const output = await Output.openBatch(folder, { makes, key });
+  const output = await LockedResultsFolder.openBatch(folder, { makes, key });
   let value: T;
   try {
     prepareFolders(folder, members, makes === "part");

@@ -8,7 +8,7 @@ import type { ServiceCause } from "../../metrics/estimates/causes.ts";
 import { type BatchManifest, manifestHead } from "../../metrics/estimates/manifest.ts";
 import { readManifest } from "../../metrics/estimates/read-manifest.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
-import { reasonSentence, roundShare } from "../../runner/manifest.ts";
+import { roundShare, verdictReasonSentence } from "../../runner/manifest.ts";
 import { readResult, type StoredResult } from "../../runner/stored/read-result.ts";
 import { checksumsIn, verifiedPath, writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
 import { readRows } from "../../storage/read-rows.ts";
@@ -51,7 +51,7 @@ export async function writeBatchTables(staged: string, contents: BatchContents):
   const varied = new InputDifferences();
   for (const member of members) {
     const path = join(folder, member);
-    const { result, inputs } = await storedRun(path);
+    const { result, inputs } = await readScenarioResult(path);
     runs.push({ folder: path, inputs, result: { run: result.run } });
     varied.add(inputs.values ?? []);
     for (const row of result.causes) causes.push(row);
@@ -90,7 +90,7 @@ export async function writeBatchTables(staged: string, contents: BatchContents):
 }
 
 /** Reads the result of one scenario. Rejects with a ResultsError if `folder` holds no intact run. */
-export async function storedRun(folder: string): Promise<StoredResult> {
+export async function readScenarioResult(folder: string): Promise<StoredResult> {
   const manifest = readManifest(folder);
   if (manifest.kind !== "run") throw new ResultsError(`${folder} is not the folder of a run`);
   return readResult(folder, manifest.run);
@@ -133,7 +133,7 @@ function verdictRows({ run, services }: Result): RowOf<typeof VERDICTS>[] {
         lower: reached?.lower ?? Number.NaN,
         upper: reached?.upper ?? Number.NaN,
         verdict,
-        reason: reasonSentence(service, threshold),
+        reason: verdictReasonSentence(service, threshold),
         confidence: run.confidence,
         replications: run.replications.finished,
         method: reached?.method ?? null,

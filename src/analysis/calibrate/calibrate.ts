@@ -3,13 +3,13 @@
  * log of its services.
  */
 
-import { SITE_FACTORS } from "../../catalog/plausible-ranges.ts";
+import { SITE_WIDE_ERROR_FACTORS } from "../../catalog/plausible-ranges.ts";
 import type { Model } from "../../model/model.ts";
 import { Parts } from "../../model/parts.ts";
 import { hasObjective } from "../../model/services.ts";
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { compile } from "../../scenario/compile/compile.ts";
-import { type Resolved, readScenario, readWithOverrides } from "../../scenario/load/load.ts";
+import { type ResolvedScenario, readScenario, readWithOverrides } from "../../scenario/load/load.ts";
 import type { Log, Period } from "../../scenario/logs/log.ts";
 import { componentNamesInLog } from "../../scenario/logs/outages.ts";
 import { isManagementPlaneName } from "../../scenario/schema/management.ts";
@@ -17,19 +17,19 @@ import { normalQuantile } from "../../statistics/distributions.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import { YEAR } from "../../text/units.ts";
 import { UsageError } from "../../usage-error.ts";
-import { type Coverage, mapLogToModel } from "../backtest/observation.ts";
+import { type LogCoverageOptions, mapLogToModel } from "../backtest/observation.ts";
 import { EvaluationRunner, type SearchControls } from "../designs/evaluation-runner.ts";
 import { DesignPool } from "../designs/pool.ts";
 import { scalingCorrectionFrom } from "./correction.ts";
-import { expectedLog, type LogEvidence, logContradictsExpectation } from "./expectation.ts";
+import { type LogEvidence, logContradictsExpectation, logStatisticsPredictor } from "./expectation.ts";
 import { FACTOR_MAX, fitFactors } from "./fitting.ts";
 import { type LoggedYear, logEvidenceOf, loggedYear, plannedWorkIn } from "./logged-outages.ts";
 import { longestOfSimultaneousOutages, type ScalableOutage, sampleOutages } from "./outage-sample.ts";
-import { type PlainRun, PlainRuns } from "./plain-runs.ts";
-import { type FactorRange, factorsAt } from "./posterior.ts";
+import { PlainMonteCarloRunner, type PlainRun } from "./plain-runs.ts";
+import { type FactorRange, siteFactorQuantiles } from "./posterior.ts";
 import { predictYear, type YearPrediction } from "./prediction.ts";
 
-export interface CalibrationOptions extends Coverage, SearchControls {
+export interface CalibrationOptions extends LogCoverageOptions, SearchControls {
   readonly seed: string;
   readonly workers: number;
 }
@@ -79,7 +79,7 @@ const ADD_CAUSES = 'add the missing causes, such as "failures: software-default"
  * cannot explain it.
  */
 export async function calibrate(
-  resolved: Resolved,
+  resolved: ResolvedScenario,
   outageLog: Log,
   options: CalibrationOptions,
 ): Promise<Calibration> {
@@ -91,7 +91,7 @@ export async function calibrate(
 
 async function calibrateOn(
   runner: EvaluationRunner,
-  resolved: Resolved,
+  resolved: ResolvedScenario,
   outageLog: Log,
   options: CalibrationOptions,
 ): Promise<Calibration> {
@@ -114,7 +114,7 @@ async function calibrateOn(
   const all = covered.flatMap(({ services }) => services);
   const resolution = { shortest: options.shortest, step: outageLog.isSampled ? outageLog.resolution : 0 };
   const sample = await sampleOutages(runner, model, all, options.seed);
-  const runs = new PlainRuns(runner, model, all, options.seed);
+  const runs = new PlainMonteCarloRunner(runner, model, all, options.seed);
   const before = await runs.run(statedFactors(resolved));
   const work = plannedWorkIn(
     observation,
@@ -146,7 +146,7 @@ async function calibrateOn(
     ),
   }));
   const unexplained = services.flatMap(({ name, reproduces_log }) => (reproduces_log ? [] : name));
-  const expected = expectedLog(incidents, resolution, 1)(1).frequency * evidence.exposure;
+  const expected = logStatisticsPredictor(incidents, resolution, 1)(1).frequency * evidence.exposure;
   return {
     period,
     outages: { observed: evidence.outages, timed: evidence.timed, expected },
@@ -157,7 +157,7 @@ async function calibrateOn(
     notes: [
       unexplained.length > 0 &&
         `Scaling cannot explain this log: a simulation with these factors still contradicts the outages of ${nameList(unexplained, 3, " and ")}. Do not rely on "after"; correct the scenario's causes first.`,
-      factorsAt(fit.run.ranges, 0.5).rates > SITE_FACTORS.rates &&
+      siteFactorQuantiles(fit.run.ranges, 0.5).rates > SITE_WIDE_ERROR_FACTORS.rates &&
         `Few sites fail so much more often than their scenario; ${ADD_CAUSES}, if it lacks any.`,
       resolved.scenario.siteFactors &&
         "These factors replace those of the scenario, so the log should cover the earlier period too.",
@@ -183,8 +183,8 @@ function assess(
   const own = sample.filter(({ service }) => service === services[0]);
   const corrections = runs.map((run) => scalingCorrectionFrom(run, services, incidents, evidence));
   const [before, after] = runs.map((run, i) => predictYear(run, services[0], own, evidence, corrections[i]));
-  const { rates, times } = factorsAt(runs[1].ranges, 0.5);
-  const simulated = expectedLog(incidents, evidence, times, corrections[1])(rates);
+  const { rates, times } = siteFactorQuantiles(runs[1].ranges, 0.5);
+  const simulated = logStatisticsPredictor(incidents, evidence, times, corrections[1])(rates);
   return { before, after, reproduces_log: !logContradictsExpectation(evidence, simulated, errors) };
 }
 
@@ -205,7 +205,7 @@ function impliedServices({ services }: Model, outageLog: Log): string[] | undefi
  * Returns the model without its existing site factors, which may have been fitted to the same outages. The
  * horizon is extended to cover at least a year after the warm-up.
  */
-function unscaledModel({ asWritten }: Resolved): Model {
+function unscaledModel({ asWritten }: ResolvedScenario): Model {
   const overrides = { ...asWritten.overrides, siteFactors: null };
   const model = compile(readWithOverrides(asWritten, overrides));
   if (model.horizon - model.warmUp >= YEAR) return model;
@@ -214,7 +214,7 @@ function unscaledModel({ asWritten }: Resolved): Model {
   );
 }
 
-function statedFactors({ scenario, asWritten }: Resolved): SiteFactors<FactorRange> {
+function statedFactors({ scenario, asWritten }: ResolvedScenario): SiteFactors<FactorRange> {
   const [low, high] = [0.05, 0.95].map(
     (level) =>
       (scenario.siteFactors && readScenario(asWritten, { levelOf: () => level }).scenario.siteFactors) ?? {

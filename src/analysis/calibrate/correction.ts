@@ -6,15 +6,15 @@
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { exp, log } from "../../statistics/numerics/elementary.ts";
 import {
-  expectedLog,
   LOG_VARIANCE_MIN,
   type LogResolution,
+  logStatisticsPredictor,
   outageAsLogged,
   type ScalingCorrection,
 } from "./expectation.ts";
-import { durationAt, longestOfSimultaneousOutages, type ScalableOutage } from "./outage-sample.ts";
+import { longestOfSimultaneousOutages, type ScalableOutage, scaledOutageDuration } from "./outage-sample.ts";
 import type { PlainRun } from "./plain-runs.ts";
-import { factorsAt } from "./posterior.ts";
+import { siteFactorQuantiles } from "./posterior.ts";
 
 /**
  * One parameter sample as a point of the regression. `terms` holds 1 for the intercept, and then the
@@ -50,7 +50,7 @@ export function scalingCorrectionFrom(
   incidents: readonly ScalableOutage[],
   resolution: LogResolution,
 ): ScalingCorrection | undefined {
-  const medians = factorsAt(run.ranges, 0.5);
+  const medians = siteFactorQuantiles(run.ranges, 0.5);
   const termsOf = (factors: SiteFactors): number[] => [
     1,
     ...(["rates", "times"] as const).map((key) => {
@@ -61,13 +61,13 @@ export function scalingCorrectionFrom(
   const [counts, durations]: RegressionPoint[][] = [[], []];
   for (const [i, outages] of run.samples.entries()) {
     const factors = run.factors[i];
-    const { frequency, mean } = expectedLog(incidents, resolution, factors.times)(factors.rates);
+    const { frequency, mean } = logStatisticsPredictor(incidents, resolution, factors.times)(factors.rates);
     if (frequency === 0) continue;
     let [count, total] = [0, 0];
     for (const outage of longestOfSimultaneousOutages(
       outages.filter(({ service, isPlanned }) => !isPlanned && services.includes(service)),
     )) {
-      const { chance, duration } = outageAsLogged(durationAt(outage, 1), resolution);
+      const { chance, duration } = outageAsLogged(scaledOutageDuration(outage, 1), resolution);
       count += chance;
       total += chance * duration;
     }
@@ -75,7 +75,7 @@ export function scalingCorrectionFrom(
     counts.push({ terms, simulated: count, scaled: frequency * run.seconds });
     if (count > 0) durations.push({ terms, simulated: total / mean, scaled: count });
   }
-  const { relativeVariance } = expectedLog(incidents, resolution, medians.times)(medians.rates);
+  const { relativeVariance } = logStatisticsPredictor(incidents, resolution, medians.times)(medians.rates);
   const [ofCount, ofDuration] = [
     regression(counts, 1),
     regression(durations, Math.max(LOG_VARIANCE_MIN, relativeVariance)),

@@ -4,7 +4,7 @@
  */
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { log, log1p } from "../../statistics/numerics/elementary.ts";
-import { durationAt, frequencyFactor, type ScalableOutage } from "./outage-sample.ts";
+import { frequencyFactor, type ScalableOutage, scaledOutageDuration } from "./outage-sample.ts";
 
 /** Describes which outages a log records. */
 export interface LogResolution {
@@ -17,7 +17,7 @@ export interface LogResolution {
   readonly step?: number;
 }
 
-export interface DurationShape {
+export interface DurationMoments {
   /** The mean duration, in seconds. */
   readonly mean: number;
   /** The variance divided by the square of the mean. */
@@ -27,7 +27,7 @@ export interface DurationShape {
 }
 
 /** The statistics of an outage log that a calibration needs. */
-export interface LogEvidence extends LogResolution, DurationShape {
+export interface LogEvidence extends LogResolution, DurationMoments {
   /** The observed uptime, in seconds. */
   readonly exposure: number;
   readonly outages: number;
@@ -35,7 +35,7 @@ export interface LogEvidence extends LogResolution, DurationShape {
   readonly timed: number;
 }
 
-export interface ExpectedLog extends DurationShape {
+export interface ExpectedLogStatistics extends DurationMoments {
   /** The expected number of logged outages per second. */
   readonly frequency: number;
 }
@@ -68,15 +68,15 @@ export function outageAsLogged(
  * Returns a function that gives the expected statistics of a log for a failure-rate factor, with the
  * repair-time factor fixed at `times`. A grid of both factors therefore reads `sample` only once per row.
  */
-export function expectedLog(
+export function logStatisticsPredictor(
   sample: readonly ScalableOutage[],
   resolution: LogResolution,
   times: number,
   correction?: ScalingCorrection,
-): (rates: number) => ExpectedLog {
+): (rates: number) => ExpectedLogStatistics {
   const byOrder: number[][] = [];
   for (const outage of sample) {
-    const { chance, duration } = outageAsLogged(durationAt(outage, times), resolution);
+    const { chance, duration } = outageAsLogged(scaledOutageDuration(outage, times), resolution);
     if (chance === 0) continue;
     byOrder[outage.order] ??= noSums();
     addDuration(byOrder[outage.order], duration, chance * outage.frequency);
@@ -90,7 +90,7 @@ export function expectedLog(
   };
 }
 
-export function durationShapeOf(durations: Iterable<number>): DurationShape {
+export function durationMomentsOf(durations: Iterable<number>): DurationMoments {
   const sums = noSums();
   for (const duration of durations) addDuration(sums, duration, 1);
   return shapeOfSums(sums);
@@ -113,7 +113,7 @@ function addDuration(sums: number[], duration: number, weight: number): void {
   sums[4] += weight * x * x;
 }
 
-function shapeOfSums([weight, ...sums]: readonly number[]): DurationShape {
+function shapeOfSums([weight, ...sums]: readonly number[]): DurationMoments {
   if (weight === 0) return { mean: 0, relativeVariance: 0, logVariance: 0 };
   const [mean, squares, logMean, logSquares] = sums.map((sum) => sum / weight);
   return { mean, relativeVariance: squares / (mean * mean) - 1, logVariance: logSquares - logMean * logMean };
@@ -124,9 +124,9 @@ function shapeOfSums([weight, ...sums]: readonly number[]): DurationShape {
  * variance. A sum of durations is approximated as lognormal (Fenton-Wilkinson), with the spread of the
  * scenario or of the outage log, whichever is wider.
  */
-export function durationError(
+export function meanDurationDeviation(
   evidence: LogEvidence,
-  expected: ExpectedLog,
+  expected: ExpectedLogStatistics,
 ): { error: number; variance: number } {
   const ofSum = log1p(Math.max(expected.relativeVariance, evidence.relativeVariance) / evidence.timed);
   return {
@@ -150,7 +150,7 @@ const AGREEMENT = 1.25;
  */
 export function logContradictsExpectation(
   evidence: LogEvidence,
-  expected: ExpectedLog,
+  expected: ExpectedLogStatistics,
   errors: number,
 ): boolean {
   const [observed, count] = [evidence.outages, expected.frequency * evidence.exposure];
@@ -159,6 +159,6 @@ export function logContradictsExpectation(
   const deviance = 2 * (count - observed + (observed > 0 ? observed * log(observed / count) : 0));
   if (isFar(observed / count) && deviance > errors * errors) return true;
   if (evidence.timed === 0) return false;
-  const { error, variance } = durationError(evidence, expected);
+  const { error, variance } = meanDurationDeviation(evidence, expected);
   return isFar(evidence.mean / expected.mean) && error * error > errors * errors * variance;
 }

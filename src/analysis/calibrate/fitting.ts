@@ -7,8 +7,8 @@ import { log } from "../../statistics/numerics/elementary.ts";
 import { scalingCorrectionFrom } from "./correction.ts";
 import type { LogEvidence } from "./expectation.ts";
 import type { ScalableOutage } from "./outage-sample.ts";
-import type { PlainRun, PlainRuns } from "./plain-runs.ts";
-import { type FactorRange, factorAt, posteriorFactors } from "./posterior.ts";
+import type { PlainMonteCarloRunner, PlainRun } from "./plain-runs.ts";
+import { type FactorRange, factorQuantile, posteriorFactors } from "./posterior.ts";
 
 /**
  * The largest site factor that is accepted. A log that needs a larger one has causes that the scenario lacks.
@@ -28,7 +28,7 @@ const SHIFT = { least: 0.05, share: 0.1 };
  * corrections, or undefined if a factor would exceed `FACTOR_MAX`.
  */
 export async function fitFactors(
-  runs: PlainRuns,
+  runs: PlainMonteCarloRunner,
   services: readonly number[],
   incidents: readonly ScalableOutage[],
   evidence: LogEvidence,
@@ -49,7 +49,7 @@ export async function fitFactors(
 }
 
 function excessOf(range: FactorRange): number {
-  return Math.max(1, factorAt(range, 0.5) / FACTOR_MAX);
+  return Math.max(1, factorQuantile(range, 0.5) / FACTOR_MAX);
 }
 
 /**

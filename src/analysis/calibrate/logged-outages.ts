@@ -1,10 +1,10 @@
 /** Separates the planned work in a log from its failures, and summarizes both. */
 import { groupOutagesIntoFailures, type OutageSpan } from "../../scenario/logs/statistics.ts";
 import { DAY, YEAR } from "../../text/units.ts";
-import { exposureOf } from "../backtest/backtest.ts";
-import type { Observation } from "../backtest/observation.ts";
-import { durationShapeOf, type LogEvidence, type LogResolution, outageAsLogged } from "./expectation.ts";
-import { durationAt, firstIndexAbove, longestOfSimultaneousOutages } from "./outage-sample.ts";
+import { observedUptimeOf } from "../backtest/backtest.ts";
+import type { MappedOutageLog } from "../backtest/observation.ts";
+import { durationMomentsOf, type LogEvidence, type LogResolution, outageAsLogged } from "./expectation.ts";
+import { firstIndexAbove, longestOfSimultaneousOutages, scaledOutageDuration } from "./outage-sample.ts";
 import type { PlainRun } from "./plain-runs.ts";
 
 /** A service that the log covers, or a set of identical ones. `subject` is its index in the observation. */
@@ -32,14 +32,14 @@ const FOUND = { share: 0.75, least: 3 };
  * Returns the duration of the incident's longest outage in seconds, or NaN if no duration is known, as in a
  * log without times of day.
  */
-function secondsOf(incident: LoggedIncident, { view }: Observation): number {
+function secondsOf(incident: LoggedIncident, { view }: MappedOutageLog): number {
   const known = incident.filter(({ isEndGuessed }) => !isEndGuessed && view.resolution < DAY);
   return known.length === 0 ? Number.NaN : Math.max(1, ...known.map(({ start, end }) => end - start));
 }
 
-function watchedSeconds(observation: Observation, subject: number): number {
+function watchedSeconds(observation: MappedOutageLog, subject: number): number {
   const down = observation.outages[subject].reduce((sum, { start, end }) => sum + end - start, 0);
-  return (exposureOf(observation, subject) + down) / observation.subjects[subject].parts.length;
+  return (observedUptimeOf(observation, subject) + down) / observation.subjects[subject].parts.length;
 }
 
 export interface PlannedWorkInLog {
@@ -61,7 +61,7 @@ export interface PlannedWorkInLog {
  * `run` with the logged one of the nearest duration.
  */
 export function plannedWorkIn(
-  observation: Observation,
+  observation: MappedOutageLog,
   covered: readonly CoveredService[],
   run: PlainRun,
   resolution: LogResolution,
@@ -76,7 +76,7 @@ export function plannedWorkIn(
       services.includes(outage.service) ? { ...outage, incident: String(outage.replication) } : [],
     );
     const recorded = longestOfSimultaneousOutages(own)
-      .map((outage) => outageAsLogged(durationAt(outage, 1), resolution))
+      .map((outage) => outageAsLogged(scaledOutageDuration(outage, 1), resolution))
       .sort((a, b) => a.duration - b.duration);
     let total = 0;
     const cumulative = recorded.map(({ chance }) => (total += chance));
@@ -130,7 +130,7 @@ function takeNearest<T extends { readonly seconds: number }>(
 
 /** Summarizes the incidents of the `covered` services, except for the outages that are `planned`. */
 export function logEvidenceOf(
-  observation: Observation,
+  observation: MappedOutageLog,
   covered: readonly CoveredService[],
   resolution: LogResolution,
   planned: ReadonlySet<OutageSpan<string>>,
@@ -147,10 +147,10 @@ export function logEvidenceOf(
   const durations = incidents.flatMap((incident) => secondsOf(incident, observation) || []);
   return {
     ...resolution,
-    ...durationShapeOf(durations),
+    ...durationMomentsOf(durations),
     exposure:
       covered.reduce(
-        (sum, { subject }) => sum + exposureOf(observation, subject) / subjects[subject].parts.length,
+        (sum, { subject }) => sum + observedUptimeOf(observation, subject) / subjects[subject].parts.length,
         0,
       ) / covered.length,
     outages: incidents.length - fixed.length,
@@ -171,7 +171,7 @@ export interface LoggedYear {
  * Returns the outages and downtime per year that the log shows for a service. An outage of unknown duration
  * counts with the mean duration of the others.
  */
-export function loggedYear(observation: Observation, { subject, services }: CoveredService): LoggedYear {
+export function loggedYear(observation: MappedOutageLog, { subject, services }: CoveredService): LoggedYear {
   const spans = observation.outages[subject];
   const durations = spans.flatMap((span) => secondsOf([span], observation) || []);
   const perYear =
@@ -180,6 +180,6 @@ export function loggedYear(observation: Observation, { subject, services }: Cove
     watchedSeconds(observation, subject);
   return {
     outages_per_year: perYear,
-    mean_s: spans.length > 0 && durations.length === 0 ? null : perYear * durationShapeOf(durations).mean,
+    mean_s: spans.length > 0 && durations.length === 0 ? null : perYear * durationMomentsOf(durations).mean,
   };
 }

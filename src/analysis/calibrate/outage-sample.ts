@@ -1,5 +1,5 @@
 import { repairWaitSeconds } from "../../metrics/accumulators/assumed-downtime.ts";
-import { isOfOutage } from "../../metrics/accumulators/run-accumulator.ts";
+import { isChainRowOfOutage } from "../../metrics/accumulators/run-accumulator.ts";
 import { softwareCauses } from "../../model/causes/infrastructure.ts";
 import type { Model } from "../../model/model.ts";
 import { builtInCauseIndex } from "../../model/parts.ts";
@@ -43,7 +43,7 @@ export function frequencyFactor(order: number, { rates, times }: SiteFactors): n
 }
 
 /** Returns the duration of an outage when repair times are multiplied by the site factor `times`. */
-export function durationAt({ manual, automatic }: ScalableOutage, times: number): number {
+export function scaledOutageDuration({ manual, automatic }: ScalableOutage, times: number): number {
   return automatic + manual * times;
 }
 
@@ -94,7 +94,7 @@ export function outagesOf(batches: readonly ColumnBatch[], model: Model): Scalab
   let chain = 0;
   return Array.from({ length: rows }, (_, row) => {
     const failures = new Set<number>();
-    for (; chain < chains.rows && isOfOutage(chains.columns, chain, columns, row); chain++) {
+    for (; chain < chains.rows && isChainRowOfOutage(chains.columns, chain, columns, row); chain++) {
       const cause = chains.columns.cause[chain];
       if (cause >= 0 && cause < model.causes.length) failures.add(chains.columns.incident[chain]);
     }
@@ -121,7 +121,12 @@ export function outagesOf(batches: readonly ColumnBatch[], model: Model): Scalab
  */
 export function longestOfSimultaneousOutages(sample: readonly ScalableOutage[]): ScalableOutage[] {
   return grouped(sample, ({ incident }) => incident).flatMap(([, outages]) => {
-    const spans = outages.map((cause) => ({ part: 0, start: cause.start, end: durationAt(cause, 1), cause }));
+    const spans = outages.map((cause) => ({
+      part: 0,
+      start: cause.start,
+      end: scaledOutageDuration(cause, 1),
+      cause,
+    }));
     return groupOutagesIntoFailures(spans.sort((a, b) => a.start - b.start)).map(
       (together) => together.sort((a, b) => b.end - a.end)[0].cause,
     );

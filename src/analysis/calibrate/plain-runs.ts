@@ -15,7 +15,7 @@ import { YEAR } from "../../text/units.ts";
 import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
 import { type DesignWork, simulateDesigns } from "../designs/simulate.ts";
 import { outagesOf, type ScalableOutage } from "./outage-sample.ts";
-import { type FactorRange, factorAt, factorsAt } from "./posterior.ts";
+import { type FactorRange, factorQuantile, siteFactorQuantiles } from "./posterior.ts";
 
 export interface PlainRun {
   readonly model: Model;
@@ -49,7 +49,7 @@ const SIZE = { years: 10_000, samples: 20, share: 0.6, least: 600_000 };
  */
 const OVERHEAD = { replication: 100, outage: 10 };
 
-export class PlainRuns {
+export class PlainMonteCarloRunner {
   readonly #runner: EvaluationRunner;
   readonly #model: Model;
   readonly #services: ReadonlySet<number>;
@@ -74,12 +74,14 @@ export class PlainRuns {
     const model = this.#model;
     const observed = model.horizon - model.warmUp;
     const [rates, times] = (["rates", "times"] as const).map((key) =>
-      [...quantileLevelsOf(this.#seed, `siteFactors.${key}`)].map((level) => factorAt(ranges[key], level)),
+      [...quantileLevelsOf(this.#seed, `siteFactors.${key}`)].map((level) =>
+        factorQuantile(ranges[key], level),
+      ),
     );
     const factors = rates.map((rate, i) => ({ rates: rate, times: times[i] }));
     // The cost of one replication is measured at the upper quartile of the factors, because samples with high
     // failure rates cost most.
-    const [[evaluation]] = await this.#simulate([factorsAt(ranges, 0.75)], 1);
+    const [[evaluation]] = await this.#simulate([siteFactorQuantiles(ranges, 0.75)], 1);
     const cost =
       OVERHEAD.replication +
       evaluation.events +

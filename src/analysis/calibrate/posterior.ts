@@ -3,15 +3,15 @@
  * outage log, on a grid. See docs/methods/assumptions.md.
  */
 
-import { SITE_FACTORS } from "../../catalog/plausible-ranges.ts";
+import { SITE_WIDE_ERROR_FACTORS } from "../../catalog/plausible-ranges.ts";
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { normalQuantile } from "../../statistics/distributions.ts";
 import { exp, log } from "../../statistics/numerics/elementary.ts";
 import {
-  durationError,
-  type ExpectedLog,
-  expectedLog,
+  type ExpectedLogStatistics,
   type LogEvidence,
+  logStatisticsPredictor,
+  meanDurationDeviation,
   type ScalingCorrection,
 } from "./expectation.ts";
 import type { ScalableOutage } from "./outage-sample.ts";
@@ -29,12 +29,12 @@ const Z_90 = normalQuantile(0.95);
 const GRID = { cells: 60, passes: 3, sigmas: 5, depth: 12 };
 
 /** Returns the quantile at `level` of the lognormal factor that has the given 90 % range. */
-export function factorAt([lower, upper]: FactorRange, level: number): number {
+export function factorQuantile([lower, upper]: FactorRange, level: number): number {
   return Math.sqrt(lower * upper) * exp((log(upper / lower) / 2 / Z_90) * normalQuantile(level));
 }
 
-export function factorsAt({ rates, times }: SiteFactors<FactorRange>, level: number): SiteFactors {
-  return { rates: factorAt(rates, level), times: factorAt(times, level) };
+export function siteFactorQuantiles({ rates, times }: SiteFactors<FactorRange>, level: number): SiteFactors {
+  return { rates: factorQuantile(rates, level), times: factorQuantile(times, level) };
 }
 
 /**
@@ -46,7 +46,9 @@ export function posteriorFactors(
   evidence: LogEvidence,
   correction?: ScalingCorrection,
 ): SiteFactors<FactorRange> {
-  const sigmas = [SITE_FACTORS.rates, SITE_FACTORS.times].map((factor) => log(factor) / Z_90);
+  const sigmas = [SITE_WIDE_ERROR_FACTORS.rates, SITE_WIDE_ERROR_FACTORS.times].map(
+    (factor) => log(factor) / Z_90,
+  );
   let bounds = sigmas.map((sigma) => [-GRID.sigmas * sigma, GRID.sigmas * sigma]);
   for (let pass = 1; ; pass++) {
     const edge = (axis: number, cell: number): number =>
@@ -55,7 +57,7 @@ export function posteriorFactors(
       Array.from({ length: GRID.cells }, (_, cell) => edge(axis, cell + 0.5)),
     );
     const densities = ys.map((y) => {
-      const expected = expectedLog(sample, evidence, exp(y), correction);
+      const expected = logStatisticsPredictor(sample, evidence, exp(y), correction);
       return xs.map(
         (x) =>
           logLikelihood(evidence, expected(exp(x))) - (square(x / sigmas[0]) + square(y / sigmas[1])) / 2,
@@ -85,12 +87,12 @@ export function posteriorFactors(
  * Returns the log likelihood of the observed outage count and mean duration, which together determine the
  * total downtime.
  */
-function logLikelihood(evidence: LogEvidence, expected: ExpectedLog): number {
+function logLikelihood(evidence: LogEvidence, expected: ExpectedLogStatistics): number {
   const [{ exposure, outages, timed }, { frequency }] = [evidence, expected];
   if (frequency === 0) return outages === 0 ? 0 : -Infinity;
   const ofCount = outages * log(frequency) - frequency * exposure;
   if (timed === 0) return ofCount;
-  const { error, variance } = durationError(evidence, expected);
+  const { error, variance } = meanDurationDeviation(evidence, expected);
   return ofCount - (square(error) / variance + log(variance)) / 2;
 }
 

@@ -16,20 +16,25 @@ import { WEEK } from "../../model/hours.ts";
 import type { Model } from "../../model/model.ts";
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { log } from "../../statistics/numerics/elementary.ts";
-import { shuffled } from "../../statistics/sensitivity/latin-hypercube.ts";
+import { shuffledIndexes } from "../../statistics/sensitivity/latin-hypercube.ts";
 import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { YEAR } from "../../text/units.ts";
 import {
-  durationShapeOf,
-  expectedLog,
+  durationMomentsOf,
   type LogResolution,
+  logStatisticsPredictor,
   outageAsLogged,
   type ScalingCorrection,
 } from "./expectation.ts";
-import { durationAt, firstIndexAbove, frequencyFactor, type ScalableOutage } from "./outage-sample.ts";
+import {
+  firstIndexAbove,
+  frequencyFactor,
+  type ScalableOutage,
+  scaledOutageDuration,
+} from "./outage-sample.ts";
 import type { PlainRun } from "./plain-runs.ts";
-import { type FactorRange, factorAt } from "./posterior.ts";
+import { type FactorRange, factorQuantile } from "./posterior.ts";
 
 /**
  * Resampling builds `most` periods, or fewer if they would contain more than `outages` outages in total. It
@@ -75,15 +80,15 @@ export function resampledPeriods(
     calendars[0].length,
   );
   const count = Math.max(PERIODS.least, Math.min(PERIODS.most, Math.floor(PERIODS.outages / most)));
-  const [rateLevels, timeLevels] = [0, 1].map(() => shuffled(count, uniform));
+  const [rateLevels, timeLevels] = [0, 1].map(() => shuffledIndexes(count, uniform));
   // For each class of outage, the time of the first occurrence is stratified across the periods, so that the
   // share of periods without an outage is exact.
-  const firstLevels = classes.map(() => shuffled(count, uniform));
+  const firstLevels = classes.map(() => shuffledIndexes(count, uniform));
   const periods = new ServiceAccumulator(0, seconds, undefined, service);
   for (let i = 0; i < count; i++) {
     const factors = samples[i % samples.length] ?? {
-      rates: factorAt(ranges.rates, (rateLevels[i] + 0.5) / count),
-      times: factorAt(ranges.times, (timeLevels[i] + 0.5) / count),
+      rates: factorQuantile(ranges.rates, (rateLevels[i] + 0.5) / count),
+      times: factorQuantile(ranges.times, (timeLevels[i] + 0.5) / count),
     };
     const { frequency = 1, duration = 1 } = correction?.(factors) ?? {};
     const drawn = [...calendars[i % calendars.length]];
@@ -99,7 +104,7 @@ export function resampledPeriods(
         const start = (WEEK * Math.floor((uniform() * seconds) / WEEK) + (outage.start % WEEK)) % seconds;
         drawn.push({
           start,
-          end: Math.min(seconds, start + duration * durationAt(outage, factors.times)),
+          end: Math.min(seconds, start + duration * scaledOutageDuration(outage, factors.times)),
           isPlanned: false,
         });
       }
@@ -176,8 +181,8 @@ export function predictYear(
   };
   const own = run.samples.flat().filter((outage) => outage.service === index);
   const years = byYear(own, run);
-  const random = own.filter(({ isPlanned }) => !isPlanned).map((outage) => durationAt(outage, 1));
-  const error = Math.sqrt((1 + durationShapeOf(random).relativeVariance) / random.length);
+  const random = own.filter(({ isPlanned }) => !isPlanned).map((outage) => scaledOutageDuration(outage, 1));
+  const error = Math.sqrt((1 + durationMomentsOf(random).relativeVariance) / random.length);
   const isSufficient = years.length >= SUFFICIENT.years && error <= SUFFICIENT.error;
   const calendars = years.map((outages, i) => calendarOf(outages, run.model, i));
   const periods = isSufficient
@@ -195,9 +200,10 @@ export function predictYear(
   const met = estimateService(service, periods, mean, 0.95).metrics.chance_of_meeting_objective;
   const counted = own
     .filter(({ isPlanned }) => isSufficient || isPlanned)
-    .reduce((sum, outage) => sum + outageAsLogged(durationAt(outage, 1), resolution).chance, 0);
+    .reduce((sum, outage) => sum + outageAsLogged(scaledOutageDuration(outage, 1), resolution).chance, 0);
   const scaled = (isSufficient ? [] : run.factors).reduce(
-    (sum, { rates, times }) => sum + expectedLog(sample, resolution, times, correction)(rates).frequency,
+    (sum, { rates, times }) =>
+      sum + logStatisticsPredictor(sample, resolution, times, correction)(rates).frequency,
     0,
   );
   return {
@@ -216,7 +222,7 @@ function byYear(outages: readonly ScalableOutage[], { model, replications }: Pla
   const years = Array.from({ length: each * replications }, (): DrawnOutage[] => []);
   for (const outage of outages) {
     const from = Math.max(0, outage.start - model.warmUp);
-    const until = Math.min(each * YEAR, from + durationAt(outage, 1));
+    const until = Math.min(each * YEAR, from + scaledOutageDuration(outage, 1));
     for (let year = Math.floor(from / YEAR); year * YEAR < until; year++)
       years[outage.replication * each + year].push({
         start: Math.max(0, from - year * YEAR),

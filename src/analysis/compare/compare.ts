@@ -21,7 +21,7 @@ import type { MultiRunOptions, RunnerOptions } from "../../runner/options.ts";
 import { initialPlan } from "../../runner/plan.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
 import { prescanIfPlain } from "../../runner/pool/replication-pool.ts";
-import { DEFAULT_PRECISION_GOAL, type Plan } from "../../runner/precision.ts";
+import { DEFAULT_PRECISION_GOAL, type RunSizePlan } from "../../runner/precision.ts";
 import { RunSession } from "../../runner/session.ts";
 import { writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
 import { removeIfEmpty } from "../../storage/folder/entries.ts";
@@ -56,7 +56,7 @@ export interface CompareOutcome {
  * first variant is the baseline. All variants run as many replications as the most demanding one needs for
  * the requested precision. Rejects with the same errors as a single run.
  */
-export async function compareExperiment(
+export async function runVariantComparison(
   variants: readonly CompiledScenario[],
   options: ComparisonSetup,
 ): Promise<CompareOutcome> {
@@ -119,7 +119,7 @@ async function planForAll(
   start: number,
   options: MultiRunOptions,
 ): Promise<PlannedRun[]> {
-  const plans: Plan[] = [];
+  const plans: RunSizePlan[] = [];
   const {
     replications = { ...DEFAULT_PRECISION_GOAL, events: DEFAULT_PRECISION_GOAL.events / variants.length },
   } = options;

@@ -88,7 +88,7 @@ export function hasSoftwareDowntime(run: RunAccumulator, service: number): boole
 /**
  * The metric that compares the chance of a breach per window. It applies to a service's first windowed SLO.
  */
-export const WINDOW_BREACH = { window_breach_chance: { label: "chance of a breach per window" } };
+export const COMPARED_WINDOW_METRICS = { window_breach_chance: { label: "chance of a breach per window" } };
 
 /**
  * Returns the text of the first windowed SLO of a service, and the share of breached windows in each

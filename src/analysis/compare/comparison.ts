@@ -14,10 +14,10 @@ import {
   widenedByMargins,
 } from "../../metrics/definitions/service/lasting-margins.ts";
 import { markWidenedForUnseenFailures } from "../../metrics/definitions/service/unseen-failures.ts";
-import { PlausibleOrder } from "../../metrics/estimates/plausible-order.ts";
+import { DesignRankingTest } from "../../metrics/estimates/plausible-order.ts";
 import { identicalServiceSets } from "../../metrics/estimates/sets.ts";
 import type { Model } from "../../model/model.ts";
-import { sampledSiteErrors } from "../../scenario/uncertainty/assumed-errors.ts";
+import { sampleErrorsWithSiteFactor } from "../../scenario/uncertainty/assumed-errors.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import { pairedDifference } from "../../statistics/paired-difference.ts";
@@ -92,7 +92,7 @@ export function compareVariants(
   const services = compared.map((service) =>
     serviceDifferences(variants, namesOf(service), changes, intervalOptions),
   );
-  const order = new PlausibleOrder(sampledSiteErrors);
+  const order = new DesignRankingTest(sampleErrorsWithSiteFactor);
   for (const pair of services.flatMap(({ downtime, infrastructure }) => [...downtime, ...infrastructure]))
     Object.assign(pair, { order_chance: orderChance(pair, namesOf(pair.service), variants, order) });
   // Users' scripts may look up rows by position, so the kinds of rows that earlier releases wrote come first.
@@ -119,7 +119,7 @@ function orderChance(
   { variant, than, verdict, estimate }: Difference,
   names: ServiceNames,
   variants: readonly RunAccumulator[],
-  order: PlausibleOrder,
+  order: DesignRankingTest,
 ): number {
   if (verdict === "undecided" || Math.abs(estimate) < DOWNTIME_FLOOR) return Number.NaN;
   const [better, worse] = (verdict === "better" ? [variant, than] : [than, variant]).map((name) => {

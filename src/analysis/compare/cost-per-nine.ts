@@ -22,7 +22,7 @@ export type CostPerNine =
   | { readonly kind: "cheapest" | "no difference" | "fewer" }
   | { readonly kind: "more"; readonly value: Interval };
 
-export interface ServiceCosts {
+export interface ServiceCostsPerNine {
   readonly service: string;
   /** The result for each scenario. It is undefined for a scenario that lacks the service or has no costs. */
   readonly results: readonly (CostPerNine | undefined)[];
@@ -33,7 +33,7 @@ export interface ServiceCosts {
  * scenario. It covers every service that occurs in at least two scenarios with costs. Scenarios are compared
  * only with those that use the same currency and cost period.
  */
-export function costsPerNine(scenarios: readonly Pick<Result, "run" | "services">[]): ServiceCosts[] {
+export function costsPerNine(scenarios: readonly Pick<Result, "run" | "services">[]): ServiceCostsPerNine[] {
   const names = new Set(scenarios.flatMap(({ services }) => services.map(({ name }) => name)));
   return [...names].flatMap((service) => {
     const priced = scenarios.map((scenario) => pricedService(scenario, service));

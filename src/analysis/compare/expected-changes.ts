@@ -10,8 +10,8 @@ import {
   meansByParameterSampleHalf,
   SAMPLE_HALF_COUNT,
 } from "../../statistics/uncertainty/parameter-samples.ts";
-import { sampleMeansOf } from "../../statistics/uncertainty/shrunken-means.ts";
-import { formatRoughValue, TIME } from "../../text/format/rough.ts";
+import { meansAndNoiseBySample } from "../../statistics/uncertainty/shrunken-means.ts";
+import { formatRoughValue, TIME_SCALE } from "../../text/format/rough.ts";
 import { ALL_SERVICES, type Difference, pairingOf, verdictOf } from "./comparison.ts";
 
 /**
@@ -36,7 +36,7 @@ export function expectedChanges(differences: readonly Difference[], models: read
     const sampling =
       uncertainty.isNone || values.length < 2 || (hasSameSamples && values.length >= SAMPLE_HALF_COUNT)
         ? uncertainty.samplingError(meanOf(values), values)
-        : meanOf(sampleMeansOf(meansByParameterSampleHalf(values)).means);
+        : meanOf(meansAndNoiseBySample(meansByParameterSampleHalf(values)).means);
     const interval = widenedByMargins(sampling, margins, Infinity, -Infinity);
     const [estimate, lower, upper] = [interval.estimate, interval.lower, interval.upper].map(
       (value) => value * over,
@@ -60,18 +60,18 @@ export function expectedChanges(differences: readonly Difference[], models: read
 export function describeDowntimeRegressions(expected: readonly Difference[], tolerate: number): string[] {
   // A rise in infrastructure downtime counts too. That metric is less noisy, and it is compared only if
   // software downtime is the same in both versions.
-  const worse = expected.filter((row) => isDowntime(row) && row.lower > tolerate);
+  const worse = expected.filter((row) => isDowntimeDifference(row) && row.lower > tolerate);
   return [
     ...new Set(
       worse.map(
         ({ service }) =>
-          `the expected downtime of ${service} rose by more than ${formatRoughValue(tolerate, TIME)} per year`,
+          `the expected downtime of ${service} rose by more than ${formatRoughValue(tolerate, TIME_SCALE)} per year`,
       ),
     ),
   ];
 }
 
 /** Returns whether a difference is in yearly downtime, either total downtime or infrastructure downtime. */
-export function isDowntime({ metric }: Difference): boolean {
+export function isDowntimeDifference({ metric }: Difference): boolean {
   return metric === "downtime_per_year" || metric === "infrastructure_downtime_per_year";
 }

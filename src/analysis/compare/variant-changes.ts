@@ -1,6 +1,6 @@
 /** Compares the compiled models of variants to find out in which respects they differ. */
 
-import { isSameSoftware, softwareExposures } from "../../model/causes/software.ts";
+import { isSameSoftware, softwareExposureFinder } from "../../model/causes/software.ts";
 import { isRebalanced } from "../../model/clusters.ts";
 import type { Model } from "../../model/model.ts";
 
@@ -17,7 +17,7 @@ export interface VariantChanges {
 }
 
 export function variantChanges(models: readonly Model[]): VariantChanges {
-  const exposures = models.map(softwareExposures);
+  const exposures = models.map(softwareExposureFinder);
   const rebalancers = new Map<string, string>();
   const changesRebalancing = models
     .flatMap(({ clusters }) => clusters)

@@ -16,20 +16,20 @@ import {
 } from "../../model/injection/contingency.ts";
 import { disastersOf } from "../../model/injection/disasters.ts";
 import type { Model } from "../../model/model.ts";
-import { BatchSize } from "../../runner/pool/batch-size.ts";
-import { inOrder } from "../../runner/pool/in-order.ts";
+import { BatchSizer } from "../../runner/pool/batch-size.ts";
+import { runConcurrentlyInOrder } from "../../runner/pool/in-order.ts";
 import { type Progress, secondsSince } from "../../runner/pool/progress.ts";
 import type { RunScenario } from "../../runner/stored/scenario.ts";
 import { runAndClose } from "../../storage/closing.ts";
 import { writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
-import { Output } from "../../storage/folder/output.ts";
+import { LockedResultsFolder } from "../../storage/folder/output.ts";
 import { writeScenario } from "../../storage/run-folder.ts";
 import { writeRows } from "../../storage/write-rows.ts";
 import { RECOVERIES } from "../../tables/schemas/recoveries.ts";
 import { CONTINGENCIES } from "../../tables/tables.ts";
 import { diagnosticsField } from "../../warnings/warning.ts";
 import { equivalenceClasses } from "./equivalent-hosts.ts";
-import { PooledFailureSets, placementsBySize } from "./placements.ts";
+import { PooledFailureSets, placementCountsBySetSize } from "./placements.ts";
 import { ContingencyError, ContingencyPool } from "./pool.ts";
 import { type Contingency, ContingencyRecord, type ServiceContingencies } from "./record.ts";
 import { type RecoveryTable, recoveryTable } from "./recoveries.ts";
@@ -38,7 +38,7 @@ import { countSets, failureCombinations } from "./sets.ts";
 /**
  * The maximum number of failure sets to simulate. The limit exists because their results are kept in memory.
  */
-export const SETS_MAX = 2_000_000;
+export const FAILURE_SETS_MAX = 2_000_000;
 /** The maximum number of tasks per worker that have been started but whose results are not yet consumed. */
 const TASKS_PER_WORKER = 4;
 
@@ -97,7 +97,7 @@ export interface ContingencyOutcome extends ContingencyTimes {
  * Returns the number of failure sets with 1 to `size` components. If `apart`, the time between failures, is
  * positive, each ordering counts as a set.
  */
-export function setsToTry(candidates: number, size: number, apart: number): number {
+export function totalFailureSetCount(candidates: number, size: number, apart: number): number {
   let sets = 0;
   for (let of = 1; of <= size; of++) sets += countSets(candidates, of, apart > 0);
   return sets;
@@ -112,7 +112,7 @@ export async function runContingency(
   model: Model,
   options: ContingencyOptions,
 ): Promise<ContingencyOutcome> {
-  const output = await Output.open(options.folder, { makes: "result", key: "0" });
+  const output = await LockedResultsFolder.open(options.folder, { makes: "result", key: "0" });
   return runAndClose(output, async () => {
     const outcome = await tryAll(scenario, model, { ...options, folder: output.staged });
     output.publish();
@@ -148,17 +148,17 @@ async function tryWith(
 ): Promise<ContingencyOutcome> {
   const { size, kinds, seed, at, apart, duration, version, signal, recoveries } = options;
   const start = performance.now();
-  const asked = setsToTry(candidates.length, size, apart);
+  const asked = totalFailureSetCount(candidates.length, size, apart);
   const services = model.services.map(({ name }) => name);
   const [record, degradations] = [0, 1].map(() => new ContingencyRecord(candidates, services));
-  const placements = placementsBySize(model, candidates.length, size, apart > 0);
+  const placements = placementCountsBySetSize(model, candidates.length, size, apart > 0);
   const classes = placements && equivalenceClasses(scripted);
   const [pooled, pooledDegradations] = [0, 1].map(
     () => classes && new PooledFailureSets(classes, services.length, apart > 0),
   );
   let finished = 0;
   let events = 0;
-  const batchSize = new BatchSize();
+  const batchSize = new BatchSizer();
   const next = tasks(candidates.length, size, apart > 0, batchSize, asked, pool.workers);
   const run = async (task: ContingencyTask): Promise<ContingencyBatch | undefined> => {
     try {
@@ -170,7 +170,7 @@ async function tryWith(
     }
   };
   const nextTask = () => (signal?.aborted ? undefined : next());
-  for await (const batch of inOrder(nextTask, run, TASKS_PER_WORKER * pool.workers)) {
+  for await (const batch of runConcurrentlyInOrder(nextTask, run, TASKS_PER_WORKER * pool.workers)) {
     if (batch === undefined) break;
     const sets = batch.size === 0 ? 0 : batch.sets.length / batch.size;
     batchSize.observe(Math.max(1, sets), batch.busy);
@@ -233,7 +233,7 @@ function tasks(
   candidates: number,
   maxSize: number,
   inSequence: boolean,
-  batchSize: BatchSize,
+  batchSize: BatchSizer,
   asked: number,
   workers: number,
 ): () => ContingencyTask | undefined {

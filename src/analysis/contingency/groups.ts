@@ -34,7 +34,7 @@ interface PartSet {
  * `sets` must have no duplicates. `familyOf` returns a component's type, such as "host of cluster X".
  * Component numbers must be less than `count`.
  */
-export function groupSets<Set extends PartSet>(
+export function groupFailureSets<Set extends PartSet>(
   sets: readonly Set[],
   familyOf: (part: number) => string,
   count: number,

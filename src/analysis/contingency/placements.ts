@@ -5,10 +5,10 @@
 import {
   type ContingencyBatch,
   countFailureSets,
-  UNAFFECTED,
+  OUTCOME_UNAFFECTED,
   upperMedianOf,
 } from "../../../workers/contingency-task.ts";
-import { isPlacementDrawn } from "../../engine/failure-tests/sampled-placements.ts";
+import { isInitialPlacementRandom } from "../../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
 import { countSets } from "./sets.ts";
 
@@ -29,7 +29,7 @@ const SINGLE_FAILURES_MIN = 4;
  * Returns the number of placements in which to test the sets of each size from 0 to `size`, or undefined if
  * every replication starts with the same placement.
  */
-export function placementsBySize(
+export function placementCountsBySetSize(
   model: Model,
   candidates: number,
   size: number,
@@ -39,7 +39,7 @@ export function placementsBySize(
   const hasDrawnRoles =
     model.stores.some(({ kind }) => kind === "replicated") ||
     model.quorums.some(({ members }) => members.filter(({ kind }) => kind === "host").length > 1);
-  if (!hasDrawnRoles && !isPlacementDrawn(model)) return undefined;
+  if (!hasDrawnRoles && !isInitialPlacementRandom(model)) return undefined;
   return Array.from({ length: size + 1 }, (_, of) => {
     const sets = countSets(candidates, Math.max(1, of), inSequence);
     const affordable = Math.floor(WORK_MAX / (sets * (model.hosts.length + model.instances.length)));
@@ -88,7 +88,7 @@ export class PooledFailureSets {
     const { size, sets, effects, seconds, typical, shares } = batch;
     this.#tested.push({ size, sets });
     for (const [at, effect] of effects.entries()) {
-      if (effect === UNAFFECTED) continue;
+      if (effect === OUTCOME_UNAFFECTED) continue;
       const [kind, service] = [this.#kindOf(batch, Math.floor(at / this.#services)), at % this.#services];
       const byService = this.#effects.get(kind) ?? new Map<number, PooledEffect>();
       this.#effects.set(kind, byService);

@@ -2,11 +2,11 @@
 import {
   type ContingencyBatch,
   countFailureSets,
-  LOST,
-  UNAFFECTED,
+  OUTCOME_LOST,
+  OUTCOME_UNAFFECTED,
 } from "../../../workers/contingency-task.ts";
 import type { Candidate } from "../../model/injection/contingency.ts";
-import { type FailureSetPattern, groupSets } from "./groups.ts";
+import { type FailureSetPattern, groupFailureSets } from "./groups.ts";
 import { failureSetKey, properSubsets } from "./sets.ts";
 
 /** A set of failures that causes a temporary or sustained outage of a service. */
@@ -34,7 +34,7 @@ export interface Contingency {
  * service (`interrupted`), and how many leave it down (`lost`). If the components fail one after another, the
  * worst order counts.
  */
-export interface SizeCounts {
+export interface FailureSetCounts {
   readonly size: number;
   readonly sets: number;
   readonly interrupted: number;
@@ -45,18 +45,18 @@ export interface ServiceContingencies {
   readonly service: string;
   /** Whether the service has downtime even when nothing fails, which makes its other results meaningless. */
   readonly needsNoFailure: boolean;
-  readonly counts: readonly SizeCounts[];
+  readonly counts: readonly FailureSetCounts[];
   /** The minimal failure sets that cause a sustained outage, ordered by size. */
-  readonly losing: readonly FailureSetPattern<WorstCase>[];
+  readonly losing: readonly FailureSetPattern<WorstOrderEffect>[];
   /** The minimal failure sets that cause only a temporary outage, ordered by size. */
-  readonly interrupting: readonly FailureSetPattern<WorstCase>[];
+  readonly interrupting: readonly FailureSetPattern<WorstOrderEffect>[];
 }
 
 /**
  * The effect on one service when a set of components fails. The components can fail in different orders, and
  * this describes the order that is worst for the service.
  */
-export interface WorstCase {
+export interface WorstOrderEffect {
   /** The failed components, as ascending indexes into the list of components that may fail. */
   readonly parts: readonly number[];
   readonly isLost: boolean;
@@ -79,7 +79,7 @@ export class ContingencyRecord {
    * For each service, a map from the numeric key of a failure set to the set's effect when its components
    * fail in the worst order.
    */
-  readonly #worst: readonly Map<number, WorstCase>[];
+  readonly #worst: readonly Map<number, WorstOrderEffect>[];
   /**
    * For each number of failed components, how many distinct sets of that size have been recorded. The same
    * components failing in a different order count as one set.
@@ -101,12 +101,12 @@ export class ContingencyRecord {
         this.#sets[size] = (this.#sets[size] ?? 0) + 1;
       for (let service = 0; service < services; service++) {
         const at = set * services + service;
-        if (effects[at] === UNAFFECTED) continue;
+        if (effects[at] === OUTCOME_UNAFFECTED) continue;
         this.#addAffected(
           {
             parts: [...parts],
             service,
-            isLost: effects[at] === LOST,
+            isLost: effects[at] === OUTCOME_LOST,
             seconds: seconds[at],
             probability: shares[at],
           },
@@ -154,7 +154,7 @@ export class ContingencyRecord {
    * Returns the minimal sets of failed components that take `service` down: for good if `isLost` is true, and
    * otherwise temporarily. A set is minimal if no proper subset has the same or a worse outcome.
    */
-  #minimal(service: number, isLost: boolean): WorstCase[] {
+  #minimal(service: number, isLost: boolean): WorstOrderEffect[] {
     const worst = this.#worst[service];
     return [...worst.values()].filter((set) => {
       if (set.isLost !== isLost || set.parts.length === 0) return false;
@@ -172,11 +172,11 @@ export class ContingencyRecord {
    * that test, so they must also match in type, such as hosts of one cluster. Sets that have their effect
    * in every placement are grouped separately, and come first.
    */
-  #groups(sets: readonly WorstCase[]): FailureSetPattern<WorstCase>[] {
+  #groups(sets: readonly WorstOrderEffect[]): FailureSetPattern<WorstOrderEffect>[] {
     const sizes = [...new Set(sets.map(({ parts }) => parts.length))].sort((a, b) => a - b);
     return sizes.flatMap((size) =>
       [true, false].flatMap((isCertain) =>
-        groupSets(
+        groupFailureSets(
           sets.filter(({ parts, probability }) => parts.length === size && (probability === 1) === isCertain),
           (part) => (size === 1 ? this.#candidates[part].family : ""),
           this.#candidates.length,

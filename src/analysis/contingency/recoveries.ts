@@ -8,7 +8,7 @@ import { DISASTER_CASES } from "../../model/injection/disaster-cases.ts";
 import type { Disaster } from "../../model/injection/disasters.ts";
 import type { Model } from "../../model/model.ts";
 import type { RecoveryObjective, Service } from "../../model/services.ts";
-import { inOrder } from "../../runner/pool/in-order.ts";
+import { runConcurrentlyInOrder } from "../../runner/pool/in-order.ts";
 import { type Progress, secondsSince } from "../../runner/pool/progress.ts";
 import type { PoolOptions } from "../../runner/pool/worker-pool.ts";
 import type { RECOVERIES } from "../../tables/schemas/recoveries.ts";
@@ -33,7 +33,7 @@ const TOLERANCE = 1e-6;
  * A row of the disaster-recovery table. Its times are Infinity if the service does not recover, and NaN if
  * they are not simulated.
  */
-export type Recovery = Omit<RowOf<typeof RECOVERIES>, "variant">;
+export type DisasterRecoveryRow = Omit<RowOf<typeof RECOVERIES>, "variant">;
 
 export interface RecoveryTable {
   readonly replications: number;
@@ -41,7 +41,7 @@ export interface RecoveryTable {
   readonly isSpread: boolean;
   readonly services: readonly Service[];
   /** The rows, ordered by loss, case and service. */
-  readonly rows: readonly Recovery[];
+  readonly rows: readonly DisasterRecoveryRow[];
 }
 
 /** Simulates the losses of `setup` on worker threads. After an abort, the table has fewer replications. */
@@ -63,7 +63,7 @@ export async function recoveryTable(
       throw error;
     });
   try {
-    for await (const result of inOrder(next, run, 2 * workers)) {
+    for await (const result of runConcurrentlyInOrder(next, run, 2 * workers)) {
       if (result === undefined) break;
       results.push(result);
       onProgress?.({ phase: "run", done: results.length, of: planned, elapsed: secondsSince(start) });
@@ -89,7 +89,7 @@ export function summarizeRecoveries(
 ): RecoveryTable {
   const rows = disasters.flatMap(({ name, kind }, disaster) =>
     DISASTER_CASES.flatMap((each) =>
-      services.flatMap((service, index): Recovery[] => {
+      services.flatMap((service, index): DisasterRecoveryRow[] => {
         const outcomes = results.flatMap(
           ({ wasUp, disasters }) => (wasUp[index] && disasters[disaster][each]?.[index]) || [],
         );
@@ -104,12 +104,12 @@ export function summarizeRecoveries(
 function figuresOf(
   outcomes: readonly RecoveryOutcome[],
   service: Service,
-): Omit<Recovery, "loss" | "kind" | "case" | "service"> {
+): Omit<DisasterRecoveryRow, "loss" | "kind" | "case" | "service"> {
   const shareOf = (test: (outcome: RecoveryOutcome) => boolean) =>
     outcomes.filter(test).length / outcomes.length;
   const positive = (values: number[]) => values.filter((value) => value > TOLERANCE).sort((a, b) => a - b);
   const above = (values: readonly number[], kind: RecoveryObjective["kind"]) => {
-    const limit = strictestLimit(service, kind);
+    const limit = strictestRecoveryObjective(service, kind);
     const breaches = values.filter((value) => value > limit + TOLERANCE);
     return limit === Infinity ? Number.NaN : breaches.length / outcomes.length;
   };
@@ -135,6 +135,9 @@ function figuresOf(
 }
 
 /** Returns the lowest RTO or RPO of a service in seconds, or Infinity if it has none. */
-export function strictestLimit({ recovery = [] }: Service, kind: RecoveryObjective["kind"]): number {
+export function strictestRecoveryObjective(
+  { recovery = [] }: Service,
+  kind: RecoveryObjective["kind"],
+): number {
   return Math.min(...recovery.flatMap((each) => (each.kind === kind ? each.limit : [])));
 }

@@ -2,37 +2,37 @@
 
 import { z } from "zod";
 import { shareOfTime } from "../../metrics/definitions/estimators.ts";
-import { SCENARIO, WARNING } from "../../metrics/estimates/manifest.ts";
-import { isOrderRobust, PlausibleOrder } from "../../metrics/estimates/plausible-order.ts";
-import { sampledSiteErrors } from "../../scenario/uncertainty/assumed-errors.ts";
+import { MANIFEST_SCENARIO_SCHEMA, WARNING_SCHEMA } from "../../metrics/estimates/manifest.ts";
+import { DesignRankingTest, isOrderRobust } from "../../metrics/estimates/plausible-order.ts";
+import { sampleErrorsWithSiteFactor } from "../../scenario/uncertainty/assumed-errors.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { pairedDifference } from "../../statistics/paired-difference.ts";
-import type { DowntimeResponse } from "../../statistics/uncertainty/plausible-range.ts";
+import type { DowntimeFormula } from "../../statistics/uncertainty/plausible-range.ts";
 import { YEAR } from "../../text/units.ts";
 import type { Evaluation } from "./evaluation.ts";
 import { isOverBudget, sloStatusesOf } from "./slo-status.ts";
 import type { TargetServices } from "./targets.ts";
 
 /** An estimate with its interval. A bound is null if no replication shows a difference. */
-export const AMOUNT_SCHEMA = z.object({
+export const ESTIMATE_SCHEMA = z.object({
   estimate: z.number(),
   lower: z.number().nullable(),
   upper: z.number().nullable(),
 });
 
-export type StoredAmount = z.infer<typeof AMOUNT_SCHEMA>;
+export type StoredEstimate = z.infer<typeof ESTIMATE_SCHEMA>;
 
-export const DOMINANT_CAUSE = z.object({ service: z.string(), cause: z.string(), share: z.number() });
+export const DOMINANT_CAUSE_SCHEMA = z.object({ service: z.string(), cause: z.string(), share: z.number() });
 
 /** The most causes that are listed for a service that misses its SLO. */
 const DOMINANT_CAUSES = 3;
 
 /** Converts an interval to its JSON form, in which a bound that is not finite is null. */
-export function amountOf({
+export function toStoredEstimate({
   estimate,
   lower,
   upper,
-}: Pick<Interval, "estimate" | "lower" | "upper">): StoredAmount {
+}: Pick<Interval, "estimate" | "lower" | "upper">): StoredEstimate {
   const bound = (value: number): number | null => (Number.isFinite(value) ? value : null);
   return { estimate, lower: bound(lower), upper: bound(upper) };
 }
@@ -45,12 +45,12 @@ export function downtimeOf(
   evaluation: Evaluation | undefined,
   { services }: Pick<TargetServices, "services">,
   confidence: number,
-): StoredAmount | null {
+): StoredEstimate | null {
   if (evaluation === undefined) return null;
   // `shareOfTime` needs values of at most 1, which the sum over the services can exceed. The interval is
   // therefore computed for their mean and then scaled up.
   const shares = evaluation.downtimes({ services, weights: services.map(() => 1 / services.length / YEAR) });
-  return amountOf(
+  return toStoredEstimate(
     scaleInterval(
       shareOfTime(shares, { confidence, uncertainty: evaluation.accumulator.uncertainty }),
       services.length * YEAR,
@@ -59,7 +59,10 @@ export function downtimeOf(
 }
 
 /** Returns the largest root causes of downtime for each service that is over the error budget of an SLO. */
-export function dominantCauses(evaluation: Evaluation, confidence: number): z.infer<typeof DOMINANT_CAUSE>[] {
+export function dominantCauses(
+  evaluation: Evaluation,
+  confidence: number,
+): z.infer<typeof DOMINANT_CAUSE_SCHEMA>[] {
   const services = new Set(
     sloStatusesOf(evaluation, confidence)
       .filter(isOverBudget)
@@ -74,7 +77,7 @@ export function dominantCauses(evaluation: Evaluation, confidence: number): z.in
 export function largestCauses(
   evaluation: Evaluation,
   services: readonly number[],
-): z.infer<typeof DOMINANT_CAUSE>[] {
+): z.infer<typeof DOMINANT_CAUSE_SCHEMA>[] {
   return services.flatMap((service) => {
     const causes = [...evaluation.causes({ services: [service], weights: [1] })].sort((a, b) => b[1] - a[1]);
     const sum = causes.reduce((total, [, seconds]) => total + seconds, 0);
@@ -92,14 +95,14 @@ export const SEARCH_FIELDS = {
   quorate: z.string(),
   format: z.int(),
   engine: z.int(),
-  scenario: SCENARIO,
+  scenario: MANIFEST_SCENARIO_SCHEMA,
   seed: z.string(),
   confidence: z.number().gt(0).lt(1),
   interrupted: z.boolean(),
   /**
    * Warnings about information that the import could not determine and that the scenario does not yet supply.
    */
-  diagnostics: z.array(WARNING).optional(),
+  diagnostics: z.array(WARNING_SCHEMA).optional(),
   tables: z.record(z.string(), z.int().nonnegative()),
   timing: z.object({ workers: z.number(), wall_s: z.number(), events: z.number() }),
 };
@@ -128,11 +131,11 @@ export function meanDifference(differences: Float64Array, confidence: number): I
  * Returns whether `better` has less downtime than `worse` across the plausible ranges of the assumed
  * (default) rates and times. Returns undefined if the scenario has no assumed values.
  */
-export function isAlwaysBetter(
-  better: DowntimeResponse,
-  worse: DowntimeResponse,
+export function isRobustlyBetter(
+  better: DowntimeFormula,
+  worse: DowntimeFormula,
   confidence: number,
 ): boolean | undefined {
-  const chance = new PlausibleOrder(sampledSiteErrors).chance(better, worse);
+  const chance = new DesignRankingTest(sampleErrorsWithSiteFactor).chance(better, worse);
   return Number.isNaN(chance) ? undefined : isOrderRobust(chance, confidence);
 }

@@ -7,10 +7,10 @@ import {
   type TaskFailure,
 } from "../../../workers/task.ts";
 import type { Model } from "../../model/model.ts";
-import type { Job } from "../../runner/checkpoints/job.ts";
+import type { ResumableJob } from "../../runner/checkpoints/job.ts";
 import { WORK_PER_THREAD, workPerEvent } from "../../runner/pool/thread-count.ts";
 import { type PoolOptions, WorkerPool } from "../../runner/pool/worker-pool.ts";
-import { designOf } from "../../runner/run-tables.ts";
+import { designWithResultTables } from "../../runner/run-tables.ts";
 
 export class DesignPool extends WorkerPool<DesignTask, ReplicationBatch> {
   /** The number of events simulated so far. */
@@ -19,9 +19,9 @@ export class DesignPool extends WorkerPool<DesignTask, ReplicationBatch> {
   #work = 0;
   #models = 0;
   #evaluations = 0;
-  readonly #job: Job | undefined;
+  readonly #job: ResumableJob | undefined;
 
-  constructor(options: PoolOptions, job?: Job) {
+  constructor(options: PoolOptions, job?: ResumableJob) {
     super("designs", undefined, options);
     this.#job = job;
   }
@@ -31,7 +31,9 @@ export class DesignPool extends WorkerPool<DesignTask, ReplicationBatch> {
    * sequence number, because a search always creates its evaluations in the same order.
    */
   withCheckpoints(runner: ReplicationRunner, model: Model): ReplicationRunner {
-    return this.#job?.withCheckpoints(runner, designOf(model, this.#evaluations++, false)) ?? runner;
+    return (
+      this.#job?.withCheckpoints(runner, designWithResultTables(model, this.#evaluations++, false)) ?? runner
+    );
   }
 
   /**

@@ -4,7 +4,7 @@
 
 import { Document, isScalar, isMap as isYamlMap, visit } from "yaml";
 import { compile } from "../../scenario/index.ts";
-import type { Resolved } from "../../scenario/load/load.ts";
+import type { ResolvedScenario } from "../../scenario/load/load.ts";
 import { isMap, type KeyPath, type RawMap, valueAt } from "../../scenario/paths.ts";
 import { importGapWarnings } from "../../warnings/import-gaps.ts";
 
@@ -13,7 +13,7 @@ import { importGapWarnings } from "../../warnings/import-gaps.ts";
  * scenario starts with `header` as a comment.
  */
 export function scenarioFiles(
-  resolved: Resolved,
+  resolved: ResolvedScenario,
   variants: RawMap,
   header: readonly string[],
   names: { readonly scenario: string; readonly log: string },
@@ -43,7 +43,7 @@ export function scenarioFiles(
  * Returns a copy of the scenario in which all uses of an uncertain parameter share one object, so that they
  * are written as YAML aliases.
  */
-function withSharedRanges({ written, ranges }: Resolved): RawMap {
+function withSharedRanges({ written, ranges }: ResolvedScenario): RawMap {
   const scenario: RawMap = JSON.parse(JSON.stringify(written));
   const first = new Map<string, unknown>();
   for (const range of ranges) {

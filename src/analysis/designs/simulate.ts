@@ -4,7 +4,7 @@ import type { ReplicationBatch, ReplicationRunner } from "../../../workers/task.
 import { type BranchPlan, sharedPlan } from "../../engine/rare-events/branch-plan.ts";
 import { sourceClasses } from "../../engine/rare-events/source-classes.ts";
 import type { Model } from "../../model/model.ts";
-import { inOrder } from "../../runner/pool/in-order.ts";
+import { runConcurrentlyInOrder } from "../../runner/pool/in-order.ts";
 import { type ReplicationRange, replicate } from "../../runner/pool/replicate.ts";
 
 /** A range of replications to simulate for one design, with the callbacks that receive the results. */
@@ -52,7 +52,7 @@ export async function simulateDesigns<T>(
     started < designs.length ? workOf(designs[started++]) : undefined;
   // Several designs run at once, because one design cannot keep many threads busy. The next design also
   // starts while the last batches of another finish.
-  for await (const _ of inOrder(next, simulate, 1 + Math.ceil(workers / 4)));
+  for await (const _ of runConcurrentlyInOrder(next, simulate, 1 + Math.ceil(workers / 4)));
 }
 
 /** Merges the importance sampling plans that pilots have `learned`. Returns undefined if there are none. */

@@ -3,7 +3,7 @@
 import { estimateAssumptions } from "../../metrics/definitions/service/assumptions.ts";
 import type { SloVerdict } from "../../metrics/definitions/service/objective.ts";
 import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
-import { unavailabilitiesOf } from "../../metrics/definitions/service/unavailability.ts";
+import { unavailabilitiesOfRun } from "../../metrics/definitions/service/unavailability.ts";
 import { estimateService } from "../../metrics/estimates/estimate.ts";
 import { isSloWithinPlausibleRange } from "../../metrics/estimates/verdict-doubts.ts";
 import { hasObjective } from "../../model/services.ts";
@@ -31,7 +31,7 @@ export function sloStatusesOf(evaluation: Evaluation, confidence: number): SloSt
   const { model, accumulator, replications } = evaluation;
   const cached = known.get(evaluation);
   if (cached?.replications === replications) return cached.sloStatuses;
-  const unavailabilities = unavailabilitiesOf(accumulator, confidence);
+  const unavailabilities = unavailabilitiesOfRun(accumulator, confidence);
   const extras = { uncertainty: accumulator.uncertainty, causes: accumulator.model.causes };
   const sloStatuses = model.services.flatMap((definition, service) => {
     if (!hasObjective(definition)) return [];

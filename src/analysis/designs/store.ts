@@ -3,8 +3,8 @@
 import { join } from "node:path";
 import type { z } from "zod";
 import { manifestHead } from "../../metrics/estimates/manifest.ts";
-import { Job } from "../../runner/checkpoints/job.ts";
-import { type Request, requestHead } from "../../runner/checkpoints/request.ts";
+import { ResumableJob } from "../../runner/checkpoints/job.ts";
+import { leadingRequestFields, type StoredRequest } from "../../runner/checkpoints/request.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
 import { manifestScenarioOf, type RunScenario } from "../../runner/stored/scenario.ts";
 import { writeAtomically } from "../../storage/atomic-file.ts";
@@ -61,12 +61,12 @@ export async function runSearch<Command extends "advise" | "size", T>(
     readonly command: Command;
     readonly table: Table;
     readonly scenario: RunScenario;
-  } & Pick<Request, "size" | "real_names">,
+  } & Pick<StoredRequest, "size" | "real_names">,
   request: SearchRequest,
   search: (pool: DesignPool) => Promise<SearchOutcome<T>>,
 ): Promise<SearchMetadata & T & { command: Command }> {
   const { seed, confidence, version, signal, folder } = request;
-  const run = async (job?: Job): Promise<SearchMetadata & T & { command: Command }> => {
+  const run = async (job?: ResumableJob): Promise<SearchMetadata & T & { command: Command }> => {
     const start = performance.now();
     const pool = new DesignPool(request, job);
     const { body, stored } = await search(pool).finally(() => pool.close());
@@ -95,14 +95,14 @@ export async function runSearch<Command extends "advise" | "size", T>(
   };
   if (folder === undefined) return run();
   const asked = {
-    ...requestHead(version, command, [scenario]),
+    ...leadingRequestFields(version, command, [scenario]),
     ...inputs,
     seed,
     method: "forced",
     migrations: false,
     confidence,
   } as const;
-  const job = await Job.open(asked, { folder, signal, resumes: request.resumes });
+  const job = await ResumableJob.open(asked, { folder, signal, resumes: request.resumes });
   try {
     return await run(job);
   } catch (error) {

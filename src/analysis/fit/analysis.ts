@@ -6,21 +6,21 @@
 import { StateArrays } from "../../kernel/arrays.ts";
 import * as kernel from "../../kernel/distributions.ts";
 import { Streams } from "../../kernel/streams.ts";
-import { WITHIN_RANGE } from "../../scenario/uncertainty/range.ts";
-import type { FamilyName, Point } from "../../statistics/fit/family.ts";
+import { RANGE_PROBABILITY } from "../../scenario/uncertainty/range.ts";
+import type { FamilyName, ParameterPoint } from "../../statistics/fit/family.ts";
 import { type Fit, fitFamilies, fittedMeanInterval, hasBoundedLikelihood } from "../../statistics/fit/fit.ts";
 import {
+  type BootstrapDraws,
   type GoodnessOfFit,
   goodnessOfFit,
-  type SimulationDraws,
 } from "../../statistics/fit/goodness-of-fit.ts";
-import { type Lifetimes, lifetimes, longestOf, totalTime } from "../../statistics/fit/lifetimes.ts";
+import { type Lifetimes, lifetimes, longestLifetime, totalTime } from "../../statistics/fit/lifetimes.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { poissonRateInterval } from "../../statistics/rate.ts";
 import { formatCount } from "../../text/format/format.ts";
 import type { ObservedTimes } from "./observed.ts";
 
-export interface AnalysisOptions {
+export interface FitAnalysisOptions {
   /** The confidence level of the intervals, strictly between 0 and 1. */
   readonly confidence: number;
   readonly seed: string;
@@ -42,7 +42,7 @@ export type FitVerdict =
   /** All complete observations have the same `value`, in seconds, and no censored one is longer. */
   | { readonly kind: "all-equal"; readonly value: number }
   /**
-   * There are too few uncensored observations (fewer than `FAILURES_TO_COMPARE`) to compare distribution
+   * There are too few uncensored observations (fewer than `MIN_FAILURES_TO_COMPARE_FITS`) to compare distribution
    * families, so the exponential distribution is used.
    */
   | { readonly kind: "too-few"; readonly take: TestedFit }
@@ -63,7 +63,7 @@ export type FitVerdict =
    */
   | { readonly kind: "none-fits"; readonly take: TestedFit };
 
-export interface Analysis {
+export interface FitAnalysis {
   readonly observed: ObservedTimes;
   /** The durations used for fitting, in seconds and all positive. It is undefined if all durations are 0. */
   readonly data: Lifetimes | undefined;
@@ -86,7 +86,7 @@ export interface Analysis {
  * - It rejects an exponential fit to Weibull data of shape 0.7 in a third of samples.
  * - It rejects a Weibull fit to lognormal data in a tenth of samples.
  */
-export const FAILURES_TO_COMPARE = 10;
+export const MIN_FAILURES_TO_COMPARE_FITS = 10;
 
 /**
  * The significance level of the goodness-of-fit test. A family is rejected if its p-value is at most this.
@@ -114,7 +114,7 @@ const FEW_DISTINCT = 0.5;
 const SIMULATIONS = 999;
 
 /** Fits and tests every distribution family on the `observed` durations, and recommends one. */
-export function fitAndRecommend(observed: ObservedTimes, options: AnalysisOptions): Analysis {
+export function fitAndRecommend(observed: ObservedTimes, options: FitAnalysisOptions): FitAnalysis {
   const { data, notes } = prepareData(observed);
   if (data === undefined) {
     const verdict: FitVerdict =
@@ -172,7 +172,11 @@ function prepareData({ ended, censored, words }: ObservedTimes): {
     (count, time, i) => (i > 0 && time === data.ended[i - 1] ? count : count + 1),
     0,
   );
-  if (ended.length >= FAILURES_TO_COMPARE && distinct > 1 && distinct < ended.length * FEW_DISTINCT) {
+  if (
+    ended.length >= MIN_FAILURES_TO_COMPARE_FITS &&
+    distinct > 1 &&
+    distinct < ended.length * FEW_DISTINCT
+  ) {
     notes.push(
       `${formatCount(ended.length)} ${several} have only ${formatCount(distinct)} distinct durations. The goodness-of-fit test treats rounded times as exact, so its p-values are too small.`,
     );
@@ -198,7 +202,7 @@ export function chooseRecommendedFit(data: Lifetimes, fits: readonly TestedFit[]
   if (!hasBoundedLikelihood(data) && data.ended.length > 1)
     return { kind: "all-equal", value: data.ended[0] };
   const exponential = fits.find(({ family }) => family.parameters === 1) as TestedFit;
-  if (data.ended.length < FAILURES_TO_COMPARE) return { kind: "too-few", take: exponential };
+  if (data.ended.length < MIN_FAILURES_TO_COMPARE_FITS) return { kind: "too-few", take: exponential };
   const isFitting = (fit: TestedFit) => !(fit.goodness.p <= FIT_SIGNIFICANCE);
   const [best] = fits;
   const take = fits.find((fit) => isFitting(fit) && fit.aic - best.aic <= AIC_UNSUPPORTED);
@@ -214,16 +218,22 @@ export function chooseRecommendedFit(data: Lifetimes, fits: readonly TestedFit[]
  * exponential fit's mean, which shows that the mean depends on an unobserved tail.
  */
 function dependsOnUnobservedTail(fit: Fit, exponential: Fit, data: Lifetimes): boolean {
-  const limit = Math.max(BEYOND_LONGEST * longestOf(data), BEYOND_EXPONENTIAL * exponential.mean.estimate);
+  const limit = Math.max(
+    BEYOND_LONGEST * longestLifetime(data),
+    BEYOND_EXPONENTIAL * exponential.mean.estimate,
+  );
   if (fit.family.parameters === 1) return false;
   // Return true if the mean's upper confidence bound exceeds the limit or is NaN. The bound depends on the
   // confidence level, so compute it at a fixed level. Otherwise the user's choice of level could change which
   // distribution is recommended.
-  return !(fittedMeanInterval(fit, data, WITHIN_RANGE).upper <= limit);
+  return !(fittedMeanInterval(fit, data, RANGE_PROBABILITY).upper <= limit);
 }
 
 /** Converts fitted parameters to a distribution that the simulator can sample. */
-export function distributionOf(family: FamilyName, { spread, location }: Point): kernel.Distribution {
+export function distributionOf(
+  family: FamilyName,
+  { spread, location }: ParameterPoint,
+): kernel.Distribution {
   switch (family) {
     case "exponential":
       return kernel.exponential(Math.exp(location));
@@ -240,13 +250,13 @@ export function distributionOf(family: FamilyName, { spread, location }: Point):
  * Returns a function that provides the random draws for one bootstrap sample. Each fitted quantity (lifetime
  * or repair time) and distribution family has separate random streams, which are reseeded for every sample.
  */
-function drawsOf(key: string, { family, point }: Fit, seed: string): (simulation: number) => SimulationDraws {
+function drawsOf(key: string, { family, point }: Fit, seed: string): (simulation: number) => BootstrapDraws {
   const distribution = distributionOf(family.name, point);
   const streams = new Streams(new StateArrays(), [
     `fit|${key}|${family.name}|lifetime`,
     `fit|${key}|${family.name}|censoring`,
   ]);
-  const draws: SimulationDraws = {
+  const draws: BootstrapDraws = {
     lifetime: () => kernel.sample(distribution, streams, 0),
     uniform: () => streams.uniform(1),
   };

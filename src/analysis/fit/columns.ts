@@ -2,7 +2,7 @@
  * Identifies the columns of a table of durations, from command-line options or else from common column names.
  */
 
-import { usualColumns } from "../../scenario/logs/columns.ts";
+import { detectColumnsByRole } from "../../scenario/logs/columns.ts";
 import { type DurationKind, durationKindOf } from "../../scenario/logs/lengths.ts";
 import type { LogColumn as Named } from "../../scenario/logs/log.ts";
 
@@ -34,7 +34,7 @@ const USUAL_NAMES: Readonly<Record<"censored" | "count", readonly string[]>> = {
  * the user specified or, without one, tries common names. Among those, it accepts only columns that pass
  * `isPlausible`. Returns undefined if there is no such column.
  */
-export function findDurationColumn(
+export function findColumnForRole(
   names: readonly string[],
   role: DurationColumnRole,
   specified: SpecifiedColumns,
@@ -65,7 +65,7 @@ export function isRepairColumn(name: string, names: readonly string[] = []): boo
   if (others.some((other) => USUAL_NAMES.censored.includes(other))) return false;
   if (others.some((other) => /^(incident|ticket|outage|downtime|severity|alert)(_|$)/.test(other)))
     return true;
-  return kind === "length" && usualColumns(names, "start").length > 0;
+  return kind === "length" && detectColumnsByRole(names, "start").length > 0;
 }
 
 /** Returns whether `name` suggests an event indicator, which is the inverse of a censoring flag. */

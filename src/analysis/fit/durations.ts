@@ -1,7 +1,7 @@
 /** Reads a CSV file with a column of durations and optional columns of censoring flags and counts. */
 
 import { csvRows } from "../../scenario/logs/csv-rows.ts";
-import { durationKindOf, parseLength, unitOfName } from "../../scenario/logs/lengths.ts";
+import { durationKindOf, parseLogDuration, unitOfName } from "../../scenario/logs/lengths.ts";
 import type { RowCondition } from "../../scenario/logs/log.ts";
 import { FILE_START, type LogCell, LogProblems, quoted } from "../../scenario/logs/problems.ts";
 import { LogTable } from "../../scenario/logs/table.ts";
@@ -9,10 +9,10 @@ import { isDate } from "../../scenario/logs/time-fields.ts";
 import { rowsWhere } from "../../scenario/logs/where.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { parseUnit, YEAR } from "../../text/units.ts";
-import { shortened } from "../../text/visible.ts";
+import { escapeAndTruncate } from "../../text/visible.ts";
 import {
   type DurationColumn,
-  findDurationColumn,
+  findColumnForRole,
   isEventColumn,
   isRepairColumn,
   type SpecifiedColumns,
@@ -43,11 +43,11 @@ export function readDurations(
   where?: readonly RowCondition[],
 ): FitInput {
   const problems = new LogProblems(text, "command");
-  const isHeader = (names: readonly string[]) => findDurationColumn(names, "column", specified) !== undefined;
+  const isHeader = (names: readonly string[]) => findColumnForRole(names, "column", specified) !== undefined;
   const table = new LogTable(rowsWhere(csvRows(text, [isHeader], problems), where, problems));
   const { names } = table;
   const [column, censoring, counting] = (["column", "censored", "count"] as const).map((role) => {
-    const found = findDurationColumn(names, role, specified, (index) => !table.mostly(index, isDate));
+    const found = findColumnForRole(names, role, specified, (index) => !table.mostly(index, isDate));
     const specifiedName = specified[role];
     if (found === undefined && specifiedName !== undefined) throw problems.noColumn(specifiedName, names);
     return found;
@@ -98,7 +98,7 @@ export function readDurations(
     observed: [
       {
         key: isRepair ? "repair" : "lifetime",
-        title: shortened(column.name, LENGTH_MAX),
+        title: escapeAndTruncate(column.name, LENGTH_MAX),
         ended,
         censored,
         unit: unit ?? "s",
@@ -148,7 +148,7 @@ function durationIn(cell: LogCell, unit: string | undefined, problems: LogProble
   if (isNumber && unit === undefined)
     return fail(`${text} has no unit; specify one with --unit, such as --unit h`);
   const parsed = parseUnit(isNumber ? `${text}${unit}` : text, "duration");
-  const seconds = "value" in parsed ? parsed.value : parseLength(text, unit);
+  const seconds = "value" in parsed ? parsed.value : parseLogDuration(text, unit);
   if (seconds === "no unit")
     return fail(`${quoted(text)} may be h:mm or m:ss; specify --unit h or --unit min`);
   if (typeof seconds !== "number") return noDuration();

@@ -1,12 +1,12 @@
 /** Formats fitted distributions as YAML fragments for a scenario. */
 
-import { RATIO_MAX, WITHIN_RANGE } from "../../scenario/uncertainty/range.ts";
+import { RANGE_PROBABILITY, RANGE_RATIO_MAX } from "../../scenario/uncertainty/range.ts";
 import { normalQuantile } from "../../statistics/distributions.ts";
 import { type Fit, fittedMeanInterval } from "../../statistics/fit/fit.ts";
 import { totalTime } from "../../statistics/fit/lifetimes.ts";
 import { poissonRateInterval } from "../../statistics/rate.ts";
 import { YEAR } from "../../text/units.ts";
-import type { Analysis } from "./analysis.ts";
+import type { FitAnalysis } from "./analysis.ts";
 
 /**
  * The significant digits of a parameter, enough to make rounding negligible next to any confidence interval.
@@ -77,7 +77,7 @@ export function scenarioDistribution(
  * Returns the recommended distribution as a YAML value, or undefined if there is none that a scenario
  * accepts.
  */
-export function recommendedDistributionYaml({ verdict, observed }: Analysis): string | undefined {
+export function recommendedDistributionYaml({ verdict, observed }: FitAnalysis): string | undefined {
   if (verdict.kind === "nothing-ended") return undefined;
   if (verdict.kind === "all-equal") {
     // A lifetime of 0 would make the component fail endlessly at a single instant.
@@ -94,10 +94,10 @@ export function recommendedDistributionYaml({ verdict, observed }: Analysis): st
  * is written as a range under the scenario key `unknown`. The shape is treated as known. Returns undefined if
  * the interval is wider than a scenario allows.
  */
-function fragmentRange({ verdict, data }: Analysis): string | undefined {
+function fragmentRange({ verdict, data }: FitAnalysis): string | undefined {
   if (!("take" in verdict) || data === undefined) return undefined;
-  const { lower, upper, estimate } = fittedMeanInterval(verdict.take, data, WITHIN_RANGE);
-  if (!(upper / lower < RATIO_MAX)) return undefined;
+  const { lower, upper, estimate } = fittedMeanInterval(verdict.take, data, RANGE_PROBABILITY);
+  if (!(upper / lower < RANGE_RATIO_MAX)) return undefined;
   const distribution = scenarioDistribution(verdict.take, (seconds, digits) => {
     const [from, to] = [lower, upper].map((end) => durationText((seconds * end) / estimate, digits));
     return from === to ? from : `{unknown: ${from}..${to}}`;
@@ -106,7 +106,7 @@ function fragmentRange({ verdict, data }: Analysis): string | undefined {
 }
 
 /** Returns lines of YAML to paste into a failure mode, such as `lifetime: {...}` and `repair: {...}`. */
-export function fragmentLines(analyses: readonly Analysis[]): string[] {
+export function failureModeYamlLines(analyses: readonly FitAnalysis[]): string[] {
   return analyses.flatMap((analysis) => {
     const { key } = analysis.observed;
     const value = fragmentRange(analysis) ?? recommendedDistributionYaml(analysis);
@@ -140,10 +140,10 @@ export const LIFETIME_MAX = 200 * YEAR;
  * exceed `LIFETIME_MAX`, and undefined otherwise. When few of many components fail, the data determine the
  * failure rate but not the lifetime.
  */
-function annualizedFailureRate({ verdict, data }: Analysis): string | undefined {
+function annualizedFailureRate({ verdict, data }: FitAnalysis): string | undefined {
   if (!("take" in verdict) || data === undefined) return undefined;
-  if (!(fittedMeanInterval(verdict.take, data, WITHIN_RANGE).upper > LIFETIME_MAX)) return undefined;
-  const { lower, upper } = poissonRateInterval(data.ended.length, totalTime(data) / YEAR, WITHIN_RANGE);
+  if (!(fittedMeanInterval(verdict.take, data, RANGE_PROBABILITY).upper > LIFETIME_MAX)) return undefined;
+  const { lower, upper } = poissonRateInterval(data.ended.length, totalTime(data) / YEAR, RANGE_PROBABILITY);
   const [least, most] = [lower, upper].map((rate) => Number((-100 * Math.expm1(-rate)).toPrecision(3)));
   return `{unknown: ${least}%..${most}%}`;
 }

@@ -14,8 +14,8 @@ import { partFinder } from "../../scenario/logs/part-names.ts";
 import { clippedTo } from "../../scenario/logs/periods.ts";
 import { quoteFirstNames } from "../../scenario/logs/problems.ts";
 import { formatCount, pluralize } from "../../text/format/format.ts";
-import { formatMoment } from "../../text/format/moment.ts";
-import { hostSpellings } from "../../text/host-names.ts";
+import { formatUtcTime } from "../../text/format/moment.ts";
+import { canonicalHostNames } from "../../text/host-names.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { FitInput } from "./observed.ts";
 
@@ -42,7 +42,7 @@ interface DurationSample {
  * Extracts lifetimes and repair times from `log`. Throws a UsageError if `fleet` is inconsistent with the
  * log.
  */
-export function readOutages(log: Log, fleet: Fleet): FitInput {
+export function fitInputFromOutageLog(log: Log, fleet: Fleet): FitInput {
   if (fleet.population !== undefined && fleet.from === undefined && log.watched === undefined)
     throw new UsageError("--population requires --from, the time at which the components entered service");
   const found = outagesByPart(log, partOf(log, fleet));
@@ -82,7 +82,7 @@ export function readOutages(log: Log, fleet: Fleet): FitInput {
   for (let i = byPart.size; i < population; i++)
     for (const period of unlisted) uptimes.censored.push(period.until - period.from);
   return {
-    summary: `${pluralize(count, "outage")} on ${population > failed ? `${formatCount(failed)} of ` : ""}${pluralize(population, "component")}, observed until ${formatMoment(until)}`,
+    summary: `${pluralize(count, "outage")} on ${population > failed ? `${formatCount(failed)} of ` : ""}${pluralize(population, "component")}, observed until ${formatUtcTime(until)}`,
     columns: log.columns.filter(({ role }) => role !== "cause"),
     notes: [
       ...futurePeriodNotes(until),
@@ -128,7 +128,7 @@ const UNKNOWN_AGE =
  */
 function partOf(log: Log, { hosts }: Fleet): (name: string) => string | number | undefined {
   if (hosts !== undefined) return partFinder(hosts.map(({ name }) => name));
-  const spellings = hostSpellings(componentNamesInLog(log));
+  const spellings = canonicalHostNames(componentNamesInLog(log));
   return (name) => spellings.get(name);
 }
 

@@ -2,14 +2,14 @@
 import type { Model } from "../../model/model.ts";
 import type { Part, Service } from "../../model/services.ts";
 import { partsOfTerms } from "../../model/structure/terms.ts";
-import type { Resolved } from "../../scenario/load/load.ts";
+import type { ResolvedScenario } from "../../scenario/load/load.ts";
 import { asMap, valueAt } from "../../scenario/paths.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { suggestion } from "../../text/nearest.ts";
+import { spellingSuggestionText } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
 export interface ScenarioVersion {
-  readonly resolved: Resolved;
+  readonly resolved: ResolvedScenario;
   readonly model: Model;
 }
 
@@ -83,7 +83,7 @@ export function matchServices(
     ] as const)
       if (!unmatched.has(name))
         throw new UsageError(
-          `--renamed: no service ${JSON.stringify(name)} has ${verb}; ${unmatched.size > 0 ? suggestion(name, [...unmatched.keys()]) : "remove the option"}`,
+          `--renamed: no service ${JSON.stringify(name)} has ${verb}; ${unmatched.size > 0 ? spellingSuggestionText(name, [...unmatched.keys()]) : "remove the option"}`,
         );
     match(from, to);
   }

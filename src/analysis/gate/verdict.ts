@@ -7,7 +7,7 @@ import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import { gainedSinglePoints } from "../../warnings/single-points/gained-single-points.ts";
 import type { Difference } from "../compare/comparison.ts";
-import { describeDowntimeRegressions, isDowntime } from "../compare/expected-changes.ts";
+import { describeDowntimeRegressions, isDowntimeDifference } from "../compare/expected-changes.ts";
 import type { ServiceMatch } from "./matching.ts";
 
 /**
@@ -50,7 +50,7 @@ export function gateFailures(evidence: GateEvidence, request: GateRequest, failO
  * the confidence interval does not confirm it.
  */
 export function inconclusiveServices(expected: readonly Difference[], tolerate: number): string[] {
-  const downtimes = expected.filter(isDowntime);
+  const downtimes = expected.filter(isDowntimeDifference);
   return grouped(downtimes, ({ service }) => service).flatMap(([service, rows]) =>
     rows.every(({ estimate, lower }) => estimate > tolerate && lower <= tolerate) ? service : [],
   );

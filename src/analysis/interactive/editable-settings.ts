@@ -2,7 +2,7 @@
 
 import { ALL_PLATFORMS } from "../../catalog/platforms/index.ts";
 import { withOldPaths } from "../../compat/scenario/editable-settings.ts";
-import type { Resolved } from "../../scenario/load/load.ts";
+import type { ResolvedScenario } from "../../scenario/load/load.ts";
 import { isMap, parsePath, pathText, valueAt } from "../../scenario/paths.ts";
 
 export interface EditableSetting {
@@ -49,13 +49,13 @@ const DATA_KEYS: Readonly<Record<string, string>> = {
  * Returns the settings of a scenario that the page of `quorate play` lets the user edit, with their current
  * values.
  */
-export function editableSettingsOf({ values, raw, legacy }: Resolved): EditableSetting[] {
+export function editableSettingsOf({ values, raw, legacy }: ResolvedScenario): EditableSetting[] {
   return legacy === undefined
     ? settingsIn(values, raw)
     : withOldPaths(settingsIn(values, legacy.translation), legacy);
 }
 
-function settingsIn(values: Resolved["values"], raw: Resolved["raw"]): EditableSetting[] {
+function settingsIn(values: ResolvedScenario["values"], raw: ResolvedScenario["raw"]): EditableSetting[] {
   const inForce = new Map(values.map(({ path, value }) => [path, value]));
   const keysAt = keysIn(raw);
   const rates = values.flatMap(({ path, value }): EditableSetting[] => {
@@ -133,7 +133,7 @@ function settingsIn(values: Resolved["values"], raw: Resolved["raw"]): EditableS
 function clusterSettings(
   cluster: string,
   inForce: ReadonlyMap<string, string>,
-  raw: Resolved["raw"],
+  raw: ResolvedScenario["raw"],
 ): EditableSetting[] {
   const keysAt = keysIn(raw);
   const places = keysAt("domains").map((name) => String(valueAt(raw, ["domains", name, "kind"])));
@@ -195,7 +195,7 @@ function clusterSettings(
 }
 
 /** Returns a function that lists the keys of the map at a path in `raw`. */
-function keysIn(raw: Resolved["raw"]): (...path: string[]) => string[] {
+function keysIn(raw: ResolvedScenario["raw"]): (...path: string[]) => string[] {
   return (...path) => {
     const found = valueAt(raw, path);
     return isMap(found) ? Object.keys(found) : [];

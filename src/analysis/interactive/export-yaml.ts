@@ -1,7 +1,7 @@
 /** Exports the edits and injected faults of a playground session as scenario YAML. */
 import { Document, visit } from "yaml";
-import type { Resolved } from "../../scenario/load/load.ts";
-import { type InjectedFault, scriptOf } from "./injected-faults.ts";
+import type { ResolvedScenario } from "../../scenario/load/load.ts";
+import { type InjectedFault, scriptEntriesOf } from "./injected-faults.ts";
 
 export interface ExportedYaml {
   /**
@@ -20,11 +20,12 @@ export interface ExportedYaml {
 
 /** Returns the scenario and its script as YAML, with the injected `faults` added to the script. */
 export function exportYaml(
-  { written, scenario, record }: Resolved,
+  { written, scenario, record }: ResolvedScenario,
   faults: readonly InjectedFault[],
 ): ExportedYaml {
   const before = Array.isArray(written.script) ? written.script : [];
-  const script = faults.length === 0 ? written.script : [...before, ...scriptOf(faults, scenario.horizon)];
+  const script =
+    faults.length === 0 ? written.script : [...before, ...scriptEntriesOf(faults, scenario.horizon)];
   return {
     script: yamlOf({ only: written.only, script }),
     scenario: yamlOf({ ...written, script }),

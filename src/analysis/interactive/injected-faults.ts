@@ -71,7 +71,7 @@ export function endOfFault({ at, lasts, repairedAfter }: InjectedFault): number 
  * skips multiples of 100 ms, where periodic timers fire. It also skips the millisecond offsets, such as .001,
  * that other actions and repairs use.
  */
-export function instantAfter(time: number, faults: readonly InjectedFault[]): number {
+export function untiedActionTimeAfter(time: number, faults: readonly InjectedFault[]): number {
   const taken = new Set(
     faults.flatMap(({ at, repairedAfter = 0 }) => [at % 1000, (at + repairedAfter) % 1000]),
   );
@@ -130,7 +130,7 @@ export function faultsDivergeAt(first: readonly InjectedFault[], second: readonl
  * Converts `faults` to script entries. A failure that is never repaired gets the duration `horizon`, in
  * seconds, because a failed instance would restart instead of staying down if its entry had no `for`.
  */
-export function scriptOf(faults: readonly InjectedFault[], horizon: number): Record<string, string>[] {
+export function scriptEntriesOf(faults: readonly InjectedFault[], horizon: number): Record<string, string>[] {
   return faults
     .toSorted((a, b) => a.at - b.at)
     .map(({ at, verb, part, lasts, repairedAfter }) => ({

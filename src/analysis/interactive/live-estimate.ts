@@ -5,13 +5,13 @@
 import type { ReplicationRunner } from "../../../workers/task.ts";
 import { RunAccumulator, summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
 import {
-  unavailabilitiesOf,
+  unavailabilitiesOfRun,
   unavailabilitiesWithSamplingError,
 } from "../../metrics/definitions/service/unavailability.ts";
 import type { Model } from "../../model/model.ts";
 import { uncertaintyOf } from "../../model/uncertainty/uncertain-parameters.ts";
 import { chooseSampling } from "../../runner/method.ts";
-import { replan } from "../../runner/pilot.ts";
+import { extendForPrecision } from "../../runner/pilot.ts";
 import { initialPlan } from "../../runner/plan.ts";
 import { replicate } from "../../runner/pool/replicate.ts";
 import type { Interval } from "../../statistics/interval.ts";
@@ -47,7 +47,7 @@ export async function refineEstimate(
     simulated.runner.plan === undefined ? REPORTED_REPLICATIONS_MIN.plain : REPORTED_REPLICATIONS_MIN.forced;
   const record = new RunAccumulator(summarizeModel(model, simulated.runner.plan), uncertaintyOf(seed, model));
   const estimate = (isFinal: boolean): LiveEstimate => ({
-    unavailabilities: unavailabilitiesOf(record, CONFIDENCE),
+    unavailabilities: unavailabilitiesOfRun(record, CONFIDENCE),
     replications: record.replications,
     isFinal,
   });
@@ -58,7 +58,7 @@ export async function refineEstimate(
       record.add(batches);
       if (record.replications >= minimum) onEstimate(estimate(false));
     });
-    plan = replan(plan, unavailabilitiesWithSamplingError(record, CONFIDENCE));
+    plan = extendForPrecision(plan, unavailabilitiesWithSamplingError(record, CONFIDENCE));
   }
   onEstimate(estimate(true));
 }

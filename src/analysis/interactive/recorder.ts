@@ -3,7 +3,7 @@
  * effect of an action at any time. A single simulation does both by switching between snapshots.
  */
 
-import { FaultInjector, type Interruption } from "../../engine/fault-injector.ts";
+import { FaultInjector, type PredictedInterruption } from "../../engine/fault-injector.ts";
 import type { Simulation, SimulationSnapshot } from "../../engine/simulation.ts";
 import { timelineDictionaries } from "../../engine/timeline/names.ts";
 import { EVENT_TABLE, TIMELINE_EVENTS } from "../../engine/timeline/table.ts";
@@ -122,7 +122,7 @@ export class Recorder {
    * Forecasts the service interruptions that each of the `actions` would cause if it were applied at `time`.
    * The forecast covers the next `within` seconds and assumes no other new failure. `time` is in seconds.
    */
-  lookAhead(time: number, actions: readonly UserAction[], within: number): Interruption[][] {
+  lookAhead(time: number, actions: readonly UserAction[], within: number): PredictedInterruption[][] {
     this.#goTo(time);
     const steps = actions.map(
       (action) => () =>

@@ -8,13 +8,13 @@ import { earlierResultIn } from "../../runner/checkpoints/request.ts";
 import { chooseSampling } from "../../runner/method.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
-import { runScenario } from "../../runner/stored/scenario.ts";
+import { describeScenarioForRun } from "../../runner/stored/scenario.ts";
 import { compileAtMedians } from "../../scenario/compile/compile.ts";
 import { parseScenario } from "../../scenario/index.ts";
 import { verifiedPath } from "../../storage/folder/checksums.ts";
 import { runSubfolders } from "../../storage/folder/runs.ts";
 import { storedCommand } from "../../storage/folder/stored-command.ts";
-import { engineNotice } from "../../storage/provenance.ts";
+import { engineMismatchNotice } from "../../storage/provenance.ts";
 import { readJson } from "../../storage/read-json.ts";
 import { RUN_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
 import { shellWord } from "../../text/shell-word.ts";
@@ -35,7 +35,10 @@ interface DesignChoice {
  * Returns the replay source for the chosen design of the sweep in `folder`. Throws a UsageError unless the
  * folder holds a finished sweep with that design.
  */
-export function designSource(folder: string, { design: number, seed, variant }: DesignChoice): ReplaySource {
+export function replaySourceOfDesign(
+  folder: string,
+  { design: number, seed, variant }: DesignChoice,
+): ReplaySource {
   if (storedCommand(folder) !== "sweep")
     throw new UsageError(`${folder} is not the results folder of a sweep; omit --design`);
   runSubfolders(folder);
@@ -69,17 +72,17 @@ export function designSource(folder: string, { design: number, seed, variant }: 
     ...Object.values(design.changes).map((value, i) => `${names[i]}=${rawText(value)}`),
   ];
   return {
-    scenario: runScenario(resolved, model, stored.file),
+    scenario: describeScenarioForRun(resolved, model, stored.file),
     model: { ...model, title: `Design ${number} (${values.join(", ") || "baseline"})` },
     seed: run.seed,
     replications: design.replications || run.replications.per_point,
     run: undefined,
-    design: { number, method: request.method, engineNotice: engineNotice(run) },
+    design: { number, method: request.method, engineNotice: engineMismatchNotice(run) },
   };
 }
 
 /** Tunes importance sampling for one service of a design. Returns undefined if plain Monte Carlo suffices. */
-export async function tuneDesign(
+export async function tuneSamplingForDesign(
   { model, seed, design }: ReplaySource,
   service: string,
   workers: number,

@@ -6,7 +6,7 @@ import type { ReplayedOutage } from "../../runner/replay/replay.ts";
 import type { SamplePath } from "../../runner/replay/sample-path.ts";
 import type { StoredRun } from "../../runner/stored/stored-run.ts";
 import { entryExists } from "../../storage/folder/entries.ts";
-import { engineNotice } from "../../storage/provenance.ts";
+import { engineMismatchNotice } from "../../storage/provenance.ts";
 import { rowsOf } from "../../tables/batch-rows.ts";
 import { OUTAGES } from "../../tables/tables.ts";
 
@@ -44,7 +44,7 @@ export async function matchesStoredOutages(
  * version is the same and the outages do not differ from the stored ones.
  */
 export function fidelityWarning({ provenance }: StoredRun, matches: boolean | undefined): string | undefined {
-  const notice = engineNotice(provenance);
+  const notice = engineMismatchNotice(provenance);
   if (matches === false) {
     const cause = notice ?? "This run was probably made by a different engine version.";
     return `${cause} This timeline was simulated again, and its outages differ from those that the run stored.`;

@@ -10,10 +10,10 @@ import {
   type ReplayedOutage,
   type ReplayOverview,
 } from "../../runner/replay/replay.ts";
-import { endOf, type SamplePath } from "../../runner/replay/sample-path.ts";
+import { pathEndTime, type SamplePath } from "../../runner/replay/sample-path.ts";
 import { formatDayTime } from "../../text/format/day-time.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { nearest, suggestion } from "../../text/nearest.ts";
+import { mostSimilarName, spellingSuggestionText } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /** The filters specified on the command line of `quorate replay`. Times are in seconds. */
@@ -78,8 +78,8 @@ export interface IncidentLimits {
 
 /** The maximum number of events to collect. Half a million events take about 100 MB. */
 export const EVENTS_MAX = 500_000;
-export const TEXT_LIMITS: IncidentLimits = { incidents: 5, contributing: 4 };
-export const JSON_LIMITS: IncidentLimits = { incidents: Infinity, contributing: Infinity };
+export const TEXT_INCIDENT_LIMITS: IncidentLimits = { incidents: 5, contributing: 4 };
+export const JSON_INCIDENT_LIMITS: IncidentLimits = { incidents: Infinity, contributing: Infinity };
 
 /**
  * The resolution of the times in a query, in seconds. Events are collected for this much longer, to allow for
@@ -91,7 +91,7 @@ const TIME_RESOLUTION = 0.1;
  * Returns the outages, incidents and events that match the filters of `quorate replay`, simulating the
  * replication again to collect the events. Throws a UsageError if the filters are invalid.
  */
-export function select(
+export function selectForReplay(
   model: Model,
   samplePath: SamplePath,
   overview: ReplayOverview,
@@ -99,7 +99,7 @@ export function select(
   limits: IncidentLimits,
 ): ReplaySelection {
   const query = withinBranch(requested, samplePath);
-  const end = endOf(model, samplePath);
+  const end = pathEndTime(model, samplePath);
   const { from = 0, to = end } = query;
   const parts = query.part === undefined ? undefined : matchingParts(model, query.part);
   checkIncident(overview, query);
@@ -142,8 +142,9 @@ function matchingParts(model: Model, name: string): string[] {
   if (parts.length > 0) return parts;
   const { parts: fullNames } = timelineDictionaries(model);
   const groups = [...new Set(fullNames.map((part) => part.replace(/-\d+$/, "")))];
-  const near = nearest(name, [...fullNames, ...fullNames.map(partNameWithoutCluster)]);
-  const hint = near === undefined ? suggestion(name, groups) : `did you mean ${JSON.stringify(near)}?`;
+  const near = mostSimilarName(name, [...fullNames, ...fullNames.map(partNameWithoutCluster)]);
+  const hint =
+    near === undefined ? spellingSuggestionText(name, groups) : `did you mean ${JSON.stringify(near)}?`;
   throw new UsageError(`there is no component ${JSON.stringify(name)}; ${hint}`);
 }
 
@@ -154,15 +155,17 @@ function checkIncident({ incidents }: ReplayOverview, { incident }: ReplayQuery)
   throw new UsageError(`there is no incident ${incident} in this replication; ${hint}`);
 }
 
-export function checkService(model: Model, service: string): void {
+export function checkServiceExists(model: Model, service: string): void {
   const names = model.services.map(({ name }) => name);
   if (names.includes(service)) return;
-  throw new UsageError(`there is no service ${JSON.stringify(service)}; ${suggestion(service, names)}`);
+  throw new UsageError(
+    `there is no service ${JSON.stringify(service)}; ${spellingSuggestionText(service, names)}`,
+  );
 }
 
 function matchingOutages(model: Model, { outages }: ReplayOverview, query: ReplayQuery): ReplayedOutage[] {
   const { service, incident, part, from = 0, to = model.horizon } = query;
-  if (service !== undefined) checkService(model, service);
+  if (service !== undefined) checkServiceExists(model, service);
   if (part !== undefined) return [];
   return outages.filter(
     (outage) =>

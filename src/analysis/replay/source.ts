@@ -4,9 +4,9 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Model } from "../../model/model.ts";
-import type { Method } from "../../runner/method.ts";
+import type { SamplingMethod } from "../../runner/method.ts";
 import { DEFAULT_REPLICATION_COUNT } from "../../runner/precision.ts";
-import { type RunScenario, runScenario } from "../../runner/stored/scenario.ts";
+import { describeScenarioForRun, type RunScenario } from "../../runner/stored/scenario.ts";
 import { readStoredRun, type StoredRun } from "../../runner/stored/stored-run.ts";
 import { compile } from "../../scenario/index.ts";
 import { scenarioText } from "../../scenario/input-files.ts";
@@ -26,7 +26,7 @@ export interface ReplaySource {
   /** Present if a design of a stored sweep is replayed. */
   readonly design?: {
     readonly number: number;
-    readonly method: Method;
+    readonly method: SamplingMethod;
     /**
      * A notice that a different engine version produced the sweep, or undefined if the version is the same.
      */
@@ -62,7 +62,7 @@ function fromFile(file: string, seed: string, variant: string | undefined): Repl
   const resolved = parseVariant(text, file, variant);
   const model = compile(resolved);
   const replications = model.legacy?.replications ?? DEFAULT_REPLICATION_COUNT;
-  return { scenario: runScenario(resolved, model), model, replications, seed, run: undefined };
+  return { scenario: describeScenarioForRun(resolved, model), model, replications, seed, run: undefined };
 }
 
 function fromRun(folder: string, seed: string | undefined): ReplaySource {
@@ -74,7 +74,7 @@ function fromRun(folder: string, seed: string | undefined): ReplaySource {
   }
   const { resolved, model } = run;
   return {
-    scenario: runScenario(resolved, model),
+    scenario: describeScenarioForRun(resolved, model),
     model,
     replications: DEFAULT_REPLICATION_COUNT,
     seed: run.seed,

@@ -6,24 +6,29 @@
 import type { InstanceGroup } from "../../model/instances.ts";
 import { groupsOf } from "../../scenario/compile/groups.ts";
 import { valueAt } from "../../scenario/paths.ts";
-import type { ExportedKind, ExportedTotal } from "../../scenario/schema/exported.ts";
-import { ASSUMED_DISK } from "../../scenario/schema/instances.ts";
+import type { ExportedTotal, ExportedTotalKind } from "../../scenario/schema/exported.ts";
+import { ASSUMED_DISK_BYTES } from "../../scenario/schema/instances.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { clusterIn, type HostDesign, isGrowth, type SizedCluster, sizedClusters } from "./design.ts";
-import { unknownDisksIn } from "./input-checks.ts";
+import { type ClusterToSize, clusterIn, clustersToSize, type HostDesign, isGrowthGroup } from "./design.ts";
+import { countVmsWithUnknownDisk } from "./input-checks.ts";
 import { witnessCounts } from "./machines.ts";
-import { type AccountRow, RECONCILED_AMOUNTS, RECONCILIATION_ROW_KINDS } from "./sizing.ts";
+import { RECONCILED_AMOUNTS, RECONCILIATION_ROW_KINDS, type ReconciliationRow } from "./sizing.ts";
 import { groupsOfVms, totalsNeedingCapacity, UNSIMULATED_VM_KINDS, vcpuCounter } from "./usage.ts";
 
 type Amounts = Record<(typeof RECONCILED_AMOUNTS)[number], number>;
-type Entry = readonly [fate: AccountRow["fate"], item: string, reason: string, amounts: Partial<Amounts>];
+type Entry = readonly [
+  fate: ReconciliationRow["fate"],
+  item: string,
+  reason: string,
+  amounts: Partial<Amounts>,
+];
 
 /**
  * The categories of VMs in the exports. They do not overlap, and together they cover everything that was
  * exported.
  */
-const LISTED: readonly ExportedKind[] = [
+const LISTED: readonly ExportedTotalKind[] = [
   "running",
   "stopped",
   "templates",
@@ -56,9 +61,9 @@ function amountsOf({ count, cpu, memory, disk }: ExportedTotal = {}): Amounts {
 export function reconciliationRows(
   today: HostDesign,
   design: HostDesign,
-  clusters: readonly SizedCluster[],
-): AccountRow[] {
-  const current = sizedClusters(today);
+  clusters: readonly ClusterToSize[],
+): ReconciliationRow[] {
+  const current = clustersToSize(today);
   const before = hostCountsOf(today, current);
   const after = hostCountsOf(design, clusters);
   const others = today.model.hosts.filter(
@@ -105,14 +110,14 @@ export function reconciliationRows(
 }
 
 /** Returns the number of hosts of each cluster by name, including its witnesses. */
-function hostCountsOf({ model }: HostDesign, clusters: readonly SizedCluster[]): Map<string, number> {
+function hostCountsOf({ model }: HostDesign, clusters: readonly ClusterToSize[]): Map<string, number> {
   const witnesses = witnessCounts(model, clusters);
   return new Map(
     clusters.map((sized, i) => [sized.name, witnesses[i] + clusterIn(model, sized).hosts.length]),
   );
 }
 
-function hostEntries({ standby }: SizedCluster, before: number, after: number): Entry[] {
+function hostEntries({ standby }: ClusterToSize, before: number, after: number): Entry[] {
   const hosts = Math.min(before, after);
   return [
     ["today", "total", "", { hosts: before }],
@@ -135,7 +140,7 @@ function hostEntries({ standby }: SizedCluster, before: number, after: number): 
  */
 function vmsIn(
   { resolved: { scenario, written }, model }: HostDesign,
-  sized: SizedCluster,
+  sized: ClusterToSize,
 ): { listed: Map<string, Amounts>; builtIn: Amounts } {
   const vcpusOf = vcpuCounter(model, sized);
   const keys = groupsOf(scenario, sized.name).filter(
@@ -146,7 +151,7 @@ function vmsIn(
   const amountsOfOneEach = (groups: readonly InstanceGroup[]): Amounts =>
     sumOf(groups.map((group) => amountsOf({ ...group, count: 1, cpu: vcpusOf(group) })));
   const vms = groupsOfVms(model, clusterIn(model, sized).instances).filter(
-    (group) => !isGrowth(sized, group),
+    (group) => !isGrowthGroup(sized, group),
   );
   return {
     listed: new Map(
@@ -165,21 +170,21 @@ function vmsIn(
  */
 function vmEntries(
   today: HostDesign,
-  old: SizedCluster,
+  old: ClusterToSize,
   design: HostDesign,
-  sized: SizedCluster | undefined,
+  sized: ClusterToSize | undefined,
 ): Entry[] {
   const exported = today.resolved.scenario.exported?.[old.name];
   const { listed: before } = vmsIn(today, old);
   const { listed: after, builtIn } = sized
     ? vmsIn(design, sized)
     : { listed: new Map<string, Amounts>(), builtIn: {} };
-  const kept = (...kinds: ExportedKind[]): ExportedTotal[] =>
+  const kept = (...kinds: ExportedTotalKind[]): ExportedTotal[] =>
     sized ? totalsNeedingCapacity(design, sized, kinds) : [];
   const [assumedBefore, assumed] = [
-    unknownDisksIn(today, old),
-    sized ? unknownDisksIn(design, sized) : 0,
-  ].map((count) => ({ data_bytes: count * ASSUMED_DISK }));
+    countVmsWithUnknownDisk(today, old),
+    sized ? countVmsWithUnknownDisk(design, sized) : 0,
+  ].map((count) => ({ data_bytes: count * ASSUMED_DISK_BYTES }));
   const source = exported
     ? sumOf(LISTED.map((kind) => amountsOf(exported[kind])))
     : minus(sumOf([...before.values()]), assumedBefore);
@@ -223,11 +228,11 @@ function vmEntries(
     [
       "added",
       "unknown disks",
-      `Each counts as ${ASSUMED_DISK / 1e9} GB.`,
+      `Each counts as ${ASSUMED_DISK_BYTES / 1e9} GB.`,
       {
         data_bytes:
           assumed.data_bytes +
-          ASSUMED_DISK * sumBy(kept(...UNSIMULATED_VM_KINDS.data), ({ unknownDisks }) => unknownDisks),
+          ASSUMED_DISK_BYTES * sumBy(kept(...UNSIMULATED_VM_KINDS.data), ({ unknownDisks }) => unknownDisks),
       },
     ],
   );
@@ -246,11 +251,11 @@ function vmEntries(
  * templates.
  */
 function idleEntries(
-  exported: Partial<Record<ExportedKind, ExportedTotal>> | undefined,
-  isKept: (kind: ExportedKind) => boolean,
+  exported: Partial<Record<ExportedTotalKind, ExportedTotal>> | undefined,
+  isKept: (kind: ExportedTotalKind) => boolean,
 ): Entry[] {
   const idle = (
-    kind: ExportedKind,
+    kind: ExportedTotalKind,
     item: string,
     carried: readonly (keyof Amounts)[],
     reason: string,

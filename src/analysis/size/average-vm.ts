@@ -63,7 +63,7 @@ export type WeightedServices = Pick<TargetServices, "services" | "weights">;
  * Returns the services of the sampled VMs, with weights such that the weighted sum of their downtimes is the
  * downtime of an average VM. With `cluster`, returns only the services of that cluster's VMs.
  */
-export function averageVmIn(model: Model, cluster?: string): WeightedServices {
+export function averageVmServices(model: Model, cluster?: string): WeightedServices {
   const clusterOf = (vm: number): string =>
     model.clusters[model.groups[model.instances[vm].group].cluster].name;
   const chosen = sampleOf(model)

@@ -7,19 +7,19 @@ import type { Evaluation } from "../designs/evaluation.ts";
 import {
   dominantCauses,
   downtimeOf,
-  isAlwaysBetter,
+  isRobustlyBetter,
   largestCauses,
-  type StoredAmount,
+  type StoredEstimate,
 } from "../designs/figures.ts";
 import { isOverBudget, sloStatusesOf, worstVerdict } from "../designs/slo-status.ts";
-import { averageVmIn } from "./average-vm.ts";
+import { averageVmServices } from "./average-vm.ts";
 import { comparedDowntime, differenceOf } from "./differences.ts";
-import { describeHardware, type HardwareBasis } from "./hardware.ts";
-import { type MeasurementOptions, servicesIn } from "./measurement.ts";
-import type { LimitedDesign } from "./minimum.ts";
+import { describeHardware, type HardwareDescriptionContext } from "./hardware.ts";
+import { type MeasurementOptions, serviceIndexesIn } from "./measurement.ts";
+import type { DesignWithLimitingChecks } from "./minimum.ts";
 import { limitingChecksText, type SizedDesign, type Sizing } from "./sizing.ts";
 
-export interface DescriptionBasis extends MeasurementOptions, HardwareBasis {
+export interface DesignDescriptionContext extends MeasurementOptions, HardwareDescriptionContext {
   readonly today: Evaluation;
   /**
    * The evaluations of the designs that were described before this one, by platform. Each new design is
@@ -28,21 +28,22 @@ export interface DescriptionBasis extends MeasurementOptions, HardwareBasis {
   readonly earlier: ReadonlyMap<string, Evaluation>;
 }
 
-export function describeSized(
+export function describeSizedDesign(
   platform: string,
-  found: LimitedDesign,
+  found: DesignWithLimitingChecks,
   evaluation: Evaluation,
-  basis: DescriptionBasis,
+  basis: DesignDescriptionContext,
 ): SizedDesign {
   const { confidence, today } = basis;
-  const services = servicesIn(evaluation, basis.services).sort(
+  const services = serviceIndexesIn(evaluation, basis.services).sort(
     (a, b) => evaluation.downtimeOf(b) - evaluation.downtimeOf(a),
   );
   const sloStatuses = sloStatusesOf(evaluation, confidence);
   const [downtime, now] = [evaluation, today].map(
-    (each) => downtimeOf(each, { services: servicesIn(each, basis.services) }, confidence) as StoredAmount,
+    (each) =>
+      downtimeOf(each, { services: serviceIndexesIn(each, basis.services) }, confidence) as StoredEstimate,
   );
-  const hasAverage = [evaluation, today].every(({ model }) => averageVmIn(model).services.length > 0);
+  const hasAverage = [evaluation, today].every(({ model }) => averageVmServices(model).services.length > 0);
   return {
     platform,
     ...describeHardware(found, basis),
@@ -50,14 +51,14 @@ export function describeSized(
       ? comparedDowntime(
           [evaluation, today],
           confidence,
-          ({ model }, cluster) => averageVmIn(model, cluster),
+          ({ model }, cluster) => averageVmServices(model, cluster),
           today.model.clusters.map(({ name }) => name),
         )
       : null,
     services: basis.services.map((name) => ({
       name,
       ...comparedDowntime([evaluation, today], confidence, (each) => ({
-        services: servicesIn(each, [name]),
+        services: serviceIndexesIn(each, [name]),
         weights: [1],
       })),
     })),
@@ -81,19 +82,19 @@ export function describeSized(
  */
 function orderOf(
   evaluation: Evaluation,
-  downtime: StoredAmount,
-  { earlier, services, confidence }: DescriptionBasis,
+  downtime: StoredEstimate,
+  { earlier, services, confidence }: DesignDescriptionContext,
 ): SizedDesign["order"] {
   return [...earlier].flatMap(([than, other]) => {
     const { estimate, lower, upper } = differenceOf(
       downtime,
-      downtimeOf(other, { services: servicesIn(other, services) }, confidence)!,
+      downtimeOf(other, { services: serviceIndexesIn(other, services) }, confidence)!,
     );
     if (!(Number(lower) > 0 || Number(upper) < 0) || Math.abs(estimate) < DOWNTIME_FLOOR) return [];
     const [better, worse] = (estimate < 0 ? [evaluation, other] : [other, evaluation]).map((each) =>
-      each.accumulator.responseOf(servicesIn(each, services)),
+      each.accumulator.responseOf(serviceIndexesIn(each, services)),
     );
-    const holds = isAlwaysBetter(better, worse, confidence);
+    const holds = isRobustlyBetter(better, worse, confidence);
     return holds === undefined ? [] : { than, holds };
   });
 }

@@ -3,7 +3,7 @@
  * clusters.
  */
 
-import { PRODUCTION } from "../../catalog/production.ts";
+import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
 import { NONE } from "../../kernel/none.ts";
 import { partOfSide } from "../../model/arbitration.ts";
 import type { Cluster } from "../../model/clusters.ts";
@@ -11,13 +11,13 @@ import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { hostsForInstances } from "../../model/structure/host-roles.ts";
 import { countOf } from "../../scenario/compile/counts.ts";
-import type { Resolved } from "../../scenario/load/load.ts";
+import type { ResolvedScenario } from "../../scenario/load/load.ts";
 import { asMap, pathText, valueAt } from "../../scenario/paths.ts";
 import type { HostGroupSpec } from "../../scenario/schema/hosts.ts";
 import type { Scenario } from "../../scenario/schema/scenario.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { type DesignFailure, designFailures } from "../../warnings/overload/design-failures.ts";
+import { type FailureToSurvive, listFailuresToSurvive } from "../../warnings/overload/design-failures.ts";
 
 /**
  * The `count` of each host group that runs VMs, keyed by its scenario path, such as
@@ -26,13 +26,13 @@ import { type DesignFailure, designFailures } from "../../warnings/overload/desi
 export type HostCounts = Readonly<Record<string, number>>;
 
 export interface HostDesign {
-  readonly resolved: Resolved;
+  readonly resolved: ResolvedScenario;
   readonly model: Model;
   readonly counts: HostCounts;
 }
 
 /** The capacity requirements that a design must meet in addition to today's load. */
-export interface SizingTerms {
+export interface SizingRequirements {
   readonly growth: number;
   /** The full names of the instance groups that are added to represent the planned growth. */
   readonly growthGroups: readonly string[];
@@ -53,7 +53,7 @@ export interface HostGroupTraits {
   readonly places: string;
 }
 
-export interface SizedCluster {
+export interface ClusterToSize {
   readonly name: string;
   /** The number of host failures that the cluster must survive. It is 0 for a standalone host. */
   readonly failures: number;
@@ -77,20 +77,20 @@ export interface SizedCluster {
    */
   readonly standby?: { readonly cores: number; readonly memory: number };
   /** The sizing options. They are absent for the baseline, which is today's site. */
-  readonly terms?: SizingTerms;
+  readonly terms?: SizingRequirements;
 }
 
 /**
  * Returns the clusters to size. These are the clusters of physical hosts that either run VMs or stand by to
  * take them over.
  */
-export function sizedClusters({ resolved: { scenario, written }, model }: HostDesign): SizedCluster[] {
+export function clustersToSize({ resolved: { scenario, written }, model }: HostDesign): ClusterToSize[] {
   return model.clusters.flatMap((cluster) => {
     const { name, platform, hosts, instances } = cluster;
     const isPhysical = hosts.every((host) => model.hosts[host].nestedIn === undefined);
     if (
       !isPhysical ||
-      !(Object.hasOwn(PRODUCTION, platform) || (platform === "plain" && instances.length > 0))
+      !(Object.hasOwn(PRODUCTION_SETUPS, platform) || (platform === "plain" && instances.length > 0))
     )
       return [];
     const open = new Set(vmHostsOf(model, cluster));
@@ -146,12 +146,12 @@ export function hostSizeProduct({ cpu = 0, memory = 0 }: HostGroupSpec): number 
   return cpu * memory;
 }
 
-export function indexIn({ clusters }: Model, { name }: SizedCluster): number {
+export function clusterIndexIn({ clusters }: Model, { name }: ClusterToSize): number {
   return clusters.findIndex((cluster) => cluster.name === name);
 }
 
-export function clusterIn(model: Model, sized: SizedCluster): Cluster {
-  return model.clusters[indexIn(model, sized)];
+export function clusterIn(model: Model, sized: ClusterToSize): Cluster {
+  return model.clusters[clusterIndexIn(model, sized)];
 }
 
 /**
@@ -184,7 +184,7 @@ export function hostGroupsOf(
  * Returns the locations over which VMs are spread or storage is stretched. A design must survive the loss of
  * each.
  */
-export function locationLossesToSurvive(model: Model, cluster: Cluster): DesignFailure[] {
+export function locationLossesToSurvive(model: Model, cluster: Cluster): FailureToSurvive[] {
   const needed = { instances: new Set(cluster.instances), clusters: [model.clusters.indexOf(cluster)] };
   const unplaced = new Int32Array(model.instances.length).fill(NONE);
   const sides = model.stores
@@ -195,7 +195,7 @@ export function locationLossesToSurvive(model: Model, cluster: Cluster): DesignF
     )
     .filter((side) => partOfSide(side).kind === "domain")
     .map(
-      ({ place: index, hosts }): DesignFailure => ({
+      ({ place: index, hosts }): FailureToSurvive => ({
         basis: "domain",
         name: model.domains[index].name,
         points: [{ kind: "domain", index }],
@@ -203,7 +203,7 @@ export function locationLossesToSurvive(model: Model, cluster: Cluster): DesignF
         hosts: new Set(hosts),
       }),
     );
-  const spread = designFailures(model, needed, unplaced).filter(({ basis }) => basis === "domain");
+  const spread = listFailuresToSurvive(model, needed, unplaced).filter(({ basis }) => basis === "domain");
   return grouped([...spread, ...sides], ({ name }) => name).map(([, [first]]) => first);
 }
 
@@ -214,6 +214,6 @@ export function isVcenter({ clusters }: Model, group: InstanceGroup): boolean {
   return group.name === `${clusters[group.cluster].name}/vcenter`;
 }
 
-export function isGrowth({ terms }: SizedCluster, { name }: InstanceGroup): boolean {
+export function isGrowthGroup({ terms }: ClusterToSize, { name }: InstanceGroup): boolean {
   return terms?.growthGroups.includes(name) ?? false;
 }

@@ -5,7 +5,7 @@ import { momentsOf } from "../../statistics/moments.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { YEAR } from "../../text/units.ts";
 import type { Evaluation } from "../designs/evaluation.ts";
-import { amountOf, type StoredAmount } from "../designs/figures.ts";
+import { type StoredEstimate, toStoredEstimate } from "../designs/figures.ts";
 import type { WeightedServices } from "./average-vm.ts";
 import { type ComparedDowntime, isSignificantDowntimeChange } from "./sizing.ts";
 
@@ -13,11 +13,11 @@ import { type ComparedDowntime, isSignificantDowntimeChange } from "./sizing.ts"
  * Returns `a` minus `b`. The estimates count as independent, because each platform has its own sampling plan
  * and run length.
  */
-export function differenceOf(a: StoredAmount, b: StoredAmount): StoredAmount {
+export function differenceOf(a: StoredEstimate, b: StoredEstimate): StoredEstimate {
   const estimate = a.estimate - b.estimate;
   const margin = (own: number | null, other: number | null): number =>
     Math.sqrt(((own ?? Infinity) - a.estimate) ** 2 + ((other ?? Infinity) - b.estimate) ** 2);
-  return amountOf({
+  return toStoredEstimate({
     estimate,
     lower: estimate - margin(a.lower, b.upper),
     upper: estimate + margin(a.upper, b.lower),
@@ -37,7 +37,7 @@ export function comparedDowntime(
 ): ComparedDowntime {
   const [after, before] = [evaluation, today].map((each) => {
     const shares = each.downtimes(servicesOf(each)).map((seconds) => seconds / YEAR);
-    return amountOf(
+    return toStoredEstimate(
       scaleInterval(shareOfTime(shares, { confidence, uncertainty: each.accumulator.uncertainty }), YEAR),
     );
   });

@@ -3,10 +3,10 @@
  * hosts.
  */
 
-import { PRODUCTION } from "../../catalog/production.ts";
+import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
 import { compile } from "../../scenario/compile/compile.ts";
 import { countOf } from "../../scenario/compile/counts.ts";
-import { type Resolved, readWithOverrides } from "../../scenario/load/load.ts";
+import { type ResolvedScenario, readWithOverrides } from "../../scenario/load/load.ts";
 import { applyOverrides } from "../../scenario/load/overrides.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
 import { mapValues, parsePath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
@@ -14,17 +14,17 @@ import type { HostGroupSpec } from "../../scenario/schema/hosts.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { amountText, gibText } from "./amounts.ts";
 import {
+  type ClusterToSize,
+  clustersToSize,
   type HostCounts,
   type HostDesign,
   hostSizeProduct,
-  type SizedCluster,
-  sizedClusters,
 } from "./design.ts";
-import { growthOf } from "./growth.ts";
-import { coarsestLocationSplit, qdevicePatch, storagePatch, votesPatch } from "./layout.ts";
+import { plannedGrowthOf } from "./growth.ts";
+import { coarsestLocationSplit, qdevicePatch, spreadVotersPatch, storagePatch } from "./layout.ts";
 import { removeHostLimitsPatch } from "./limited-groups.ts";
 import type { FailedCheck } from "./sizing.ts";
-import { defaultVcpuRatio, schedulerPatch, schedulerRatio } from "./vcpu-ratio.ts";
+import { allowedVcpusPerThread, cpuOvercommitPatch, defaultVcpuRatio } from "./vcpu-ratio.ts";
 
 /** The size of the hosts to buy, in the syntax of a scenario. An absent field keeps today's value. */
 export interface TargetHost {
@@ -55,12 +55,12 @@ export interface DesignInputs {
 export const COMPACT_CLUSTER_LIMITS = { least: 3, most: 4, others: 3 };
 
 export class DesignFamily {
-  readonly clusters: readonly SizedCluster[];
+  readonly clusters: readonly ClusterToSize[];
   /** The keys of the services that still exist after the move to the platform. */
   readonly services: readonly string[];
   readonly #today: HostDesign;
   /** The scenario after the move to the platform, with the requested host size and storage applied. */
-  readonly #target: Resolved;
+  readonly #target: ResolvedScenario;
   readonly #variant: RawMap;
   readonly #patch: RawMap;
   readonly #known = new Map<string, HostDesign | ScenarioError>();
@@ -77,14 +77,15 @@ export class DesignFamily {
     this.#today = today;
     this.#variant = applyOverrides({}, variant);
     const moved = readWithOverrides(today.resolved.asWritten, variant);
-    const current = sizedClusters(today);
+    const current = clustersToSize(today);
     const kept = current.flatMap((cluster) => this.#keptIn(moved, cluster));
-    const isOwn = ({ name }: SizedCluster): boolean => {
+    const isOwn = ({ name }: ClusterToSize): boolean => {
       if (storage !== undefined) return storage === "own";
       // By default, data moves only if the platform changes to one that normally brings its own storage.
       const { on } = moved.scenario.clusters[name];
       return (
-        Boolean(PRODUCTION[on.name]?.prefersOwnStorage) && on !== today.resolved.scenario.clusters[name].on
+        Boolean(PRODUCTION_SETUPS[on.name]?.prefersOwnStorage) &&
+        on !== today.resolved.scenario.clusters[name].on
       );
     };
     // Changing the number of cores clears `sockets`, because the new hosts may have a different number of
@@ -112,7 +113,7 @@ export class DesignFamily {
       const [before, after] = [today.resolved, target].map(({ scenario }) => scenario.clusters[cluster.name]);
       const isStated = vcpuRatio === undefined && this.#stated(cluster, "overcommit", "cpu") !== undefined;
       const ratio = isStated
-        ? schedulerRatio(target, cluster)
+        ? allowedVcpusPerThread(target, cluster)
         : (vcpuRatio ??
           defaultVcpuRatio(today, current.find(({ name }) => name === cluster.name) ?? cluster));
       // The CPU overcommit is left unchanged if the variant states it, or if the scenario states it and the
@@ -122,8 +123,8 @@ export class DesignFamily {
         (vcpuRatio === undefined &&
           before.on === after.on &&
           valueAt(today.resolved.written, ["clusters", cluster.name, "overcommit", "cpu"]));
-      const planned = growthOf(target, cluster.name, growth);
-      Object.assign(this.#patch, isKept ? {} : schedulerPatch(target, cluster, ratio), planned.patch);
+      const planned = plannedGrowthOf(target, cluster.name, growth);
+      Object.assign(this.#patch, isKept ? {} : cpuOvercommitPatch(target, cluster, ratio), planned.patch);
       return {
         ...cluster,
         traits: mapValues(cluster.today, (_, path) => ({
@@ -134,7 +135,7 @@ export class DesignFamily {
           growth,
           growthGroups: planned.groups,
           headroom,
-          vcpuRatio: isKept ? Math.min(ratio, schedulerRatio(target, cluster)) : ratio,
+          vcpuRatio: isKept ? Math.min(ratio, allowedVcpusPerThread(target, cluster)) : ratio,
           keepsArrays: !isOwn(cluster) && !(after.storage.store && !before.storage.store),
         },
       };
@@ -158,7 +159,7 @@ export class DesignFamily {
     return this.clusters.flatMap((cluster) => this.#tooWide(cluster) ?? []).at(0);
   }
 
-  #tooWide({ name, today }: SizedCluster): FailedCheck | undefined {
+  #tooWide({ name, today }: ClusterToSize): FailedCheck | undefined {
     const hosts = Object.keys(today).map((path) => this.#groupAt(path));
     const left = Math.max(...hosts.map(({ cpu = Infinity, reserved }) => cpu - (reserved?.cpu ?? 0)));
     const wide = Object.entries(this.#target.scenario.clusters[name].instances ?? {}).find(
@@ -196,7 +197,7 @@ export class DesignFamily {
   }
 
   /** Returns the number of hosts that run VMs in `cluster`. */
-  hostsIn(counts: HostCounts, { today }: SizedCluster): number {
+  hostsIn(counts: HostCounts, { today }: ClusterToSize): number {
     return sumBy(Object.keys(today), (path) => {
       const group = this.#groupAt(path);
       return group.per ? countOf(this.#target.scenario, { ...group, count: counts[path] }) : counts[path];
@@ -207,14 +208,14 @@ export class DesignFamily {
    * Returns `counts` without the dedicated controllers of `cluster`, or undefined if the cluster's
    * hypervisors cannot also run its control plane.
    */
-  compact(counts: HostCounts, cluster: SizedCluster): HostCounts | undefined {
+  compact(counts: HostCounts, cluster: ClusterToSize): HostCounts | undefined {
     const { clusters } = this.#target.scenario;
     const { on, hosts, management } = clusters[cluster.name];
     const others = this.clusters.filter(
       (other) => other !== cluster && clusters[other.name].management === management,
     );
     const isPossible =
-      PRODUCTION[on.name]?.compact &&
+      PRODUCTION_SETUPS[on.name]?.compact &&
       hosts.controllers?.disk === 0 &&
       !this.#stated(cluster, "hosts", "controllers") &&
       cluster.failures < 2 &&
@@ -244,14 +245,14 @@ export class DesignFamily {
     }
     const design = hostDesignWithChanges({ ...this.#today, counts }, patch);
     if (design instanceof ScenarioError) return design;
-    const votes = Object.assign({}, ...this.clusters.map((cluster) => votesPatch(design, cluster)));
+    const votes = Object.assign({}, ...this.clusters.map((cluster) => spreadVotersPatch(design, cluster)));
     return Object.keys(votes).length === 0 ? design : hostDesignWithChanges(design, votes);
   }
 
   /**
    * Returns a setting of the cluster if the user's variant states it, in which case the sizing must keep it.
    */
-  #stated({ name }: SizedCluster, ...keys: string[]): unknown {
+  #stated({ name }: ClusterToSize, ...keys: string[]): unknown {
     return valueAt(this.#variant, ["clusters", name, ...keys]);
   }
 
@@ -264,7 +265,7 @@ export class DesignFamily {
    * Returns a list that holds `cluster`, reduced to the host groups that remain after the move to the
    * platform. The list is empty if no group remains. Dedicated controllers are not sized.
    */
-  #keptIn({ scenario }: Resolved, cluster: SizedCluster): SizedCluster[] {
+  #keptIn({ scenario }: ResolvedScenario, cluster: ClusterToSize): ClusterToSize[] {
     const kept = Object.entries(cluster.today).filter(([path]) => {
       const key = parsePath(path)[3];
       return (
@@ -278,7 +279,7 @@ export class DesignFamily {
   }
 }
 
-function controllersPath({ name }: SizedCluster): string {
+function controllersPath({ name }: ClusterToSize): string {
   return pathText(["clusters", name, "hosts", "controllers"]);
 }
 

@@ -1,6 +1,6 @@
 /** Adds VMs to a cluster to represent the planned growth of its load. */
 import { groupsOf } from "../../scenario/compile/groups.ts";
-import type { Resolved } from "../../scenario/load/load.ts";
+import type { ResolvedScenario } from "../../scenario/load/load.ts";
 import { pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
 import type { InstanceGroupSpec } from "../../scenario/schema/instances.ts";
 import { sumBy } from "../../statistics/sum.ts";
@@ -22,7 +22,11 @@ export interface PlannedGrowth {
  * size and one smaller VM for the remainder, because an even split could make a larger growth easier to place
  * than a smaller one.
  */
-export function growthOf({ scenario, written }: Resolved, cluster: string, growth: number): PlannedGrowth {
+export function plannedGrowthOf(
+  { scenario, written }: ResolvedScenario,
+  cluster: string,
+  growth: number,
+): PlannedGrowth {
   const groups = groupsOf(scenario, cluster).map(({ spec }) => spec);
   const vms = sumBy(groups, ({ count }) => count);
   const mean = (amount: (spec: InstanceGroupSpec) => number): number =>

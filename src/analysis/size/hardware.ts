@@ -7,28 +7,28 @@ import type { TranslationNote } from "../../scenario/translation/draft.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { reconciliationRows } from "./accounts.ts";
-import { clusterIn, type HostDesign, indexIn, isVcenter, type SizedCluster } from "./design.ts";
+import { type ClusterToSize, clusterIn, clusterIndexIn, type HostDesign, isVcenter } from "./design.ts";
 import { runsVms, witnessCounts } from "./machines.ts";
 import { clusterUtilizationOf, hostLines } from "./materials.ts";
-import type { LimitedDesign } from "./minimum.ts";
+import type { DesignWithLimitingChecks } from "./minimum.ts";
 import { licensesOf, type PriceSheet } from "./prices.ts";
 import { nonMigratableVms } from "./simulated-checks.ts";
 import type { HostLine, SizedDesign } from "./sizing.ts";
-import { failedReplicaHostCheck, groupsJoinedByPatching } from "./totals.ts";
+import { failedReplicaHostCheck, groupsColocatedByPatching } from "./totals.ts";
 import { worstFailureOutcomes } from "./tried-failures.ts";
 import { dataBytesByStorage, datastoreNeedOf } from "./usage.ts";
-import { requiredSetting } from "./vcpu-ratio.ts";
+import { requiredOvercommitSetting } from "./vcpu-ratio.ts";
 
-export interface HardwareBasis {
+export interface HardwareDescriptionContext {
   /** The baseline, which is today's site. */
   readonly current: HostDesign;
-  readonly clusters: readonly SizedCluster[];
+  readonly clusters: readonly ClusterToSize[];
   readonly prices: PriceSheet | undefined;
 }
 
 export function describeHardware(
-  { design, limits }: LimitedDesign,
-  { current, clusters, prices }: HardwareBasis,
+  { design, limits }: DesignWithLimitingChecks,
+  { current, clusters, prices }: HardwareDescriptionContext,
 ): Pick<
   SizedDesign,
   | "hosts"
@@ -59,13 +59,13 @@ export function describeHardware(
     data_bytes: dataBytesByStorage(design, sized),
     use: clusterUtilizationOf(design, sized, lines[i]),
     vcpu_limit: sized.terms && sized.terms.vcpuRatio < Infinity ? sized.terms.vcpuRatio : null,
-    required_setting: requiredSetting(resolved, sized),
+    required_setting: requiredOvercommitSetting(resolved, sized),
     tried: tried[i],
-    joined_by_patching: groupsJoinedByPatching(model, sized),
+    joined_by_patching: groupsColocatedByPatching(model, sized),
     fixed_vms:
       sized.failures === 0
         ? clusterIn(model, sized).instances.length
-        : nonMigratableVms(model, indexIn(model, sized)).length,
+        : nonMigratableVms(model, clusterIndexIn(model, sized)).length,
   }));
   const licenses = licensesOf(
     described.flatMap(({ materials, disk_bytes_per_host }, i) =>
@@ -116,7 +116,7 @@ function leftBehind({ model }: HostDesign, design: HostDesign): string[] {
   });
 }
 
-function notesOn(design: HostDesign, clusters: readonly SizedCluster[], fixed: number): TranslationNote[] {
+function notesOn(design: HostDesign, clusters: readonly ClusterToSize[], fixed: number): TranslationNote[] {
   const { domains = {} } = design.resolved.scenario;
   return [
     fixed > 0 && `Patching may stop ${pluralize(fixed, "VM")} that cannot migrate.`,

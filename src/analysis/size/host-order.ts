@@ -5,7 +5,7 @@
 
 import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import type { HostCounts, SizedCluster } from "./design.ts";
+import type { ClusterToSize, HostCounts } from "./design.ts";
 
 /**
  * Returns `counts` after `steps` hosts have joined a cluster. Each step chooses a host group by these
@@ -15,7 +15,7 @@ import type { HostCounts, SizedCluster } from "./design.ts";
  */
 export function countsAfterAddingHosts(
   counts: HostCounts,
-  { today, traits }: SizedCluster,
+  { today, traits }: ClusterToSize,
   steps: number,
 ): HostCounts {
   const more = { ...counts };

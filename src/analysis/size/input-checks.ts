@@ -6,16 +6,16 @@
 import { groupsOf } from "../../scenario/compile/groups.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
 import { pathText, valueAt } from "../../scenario/paths.ts";
-import { ASSUMED_DISK } from "../../scenario/schema/instances.ts";
+import { ASSUMED_DISK_BYTES } from "../../scenario/schema/instances.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { pluralize } from "../../text/format/format.ts";
-import { type HostDesign, type SizedCluster, sizedClusters } from "./design.ts";
+import { type ClusterToSize, clustersToSize, type HostDesign } from "./design.ts";
 import { hostDesignWithChanges } from "./family.ts";
-import { limitedGroupsOf } from "./limited-groups.ts";
+import { hostRestrictedGroupsOf } from "./limited-groups.ts";
 import { machinesOf, runsVms } from "./machines.ts";
 import type { Sizing } from "./sizing.ts";
 import { failedDiskSpaceCheck, failedHeadroomCheck } from "./totals.ts";
-import { balancesOf, totalsNeedingCapacity, UNSIMULATED_VM_KINDS } from "./usage.ts";
+import { resourceBalancesOf, totalsNeedingCapacity, UNSIMULATED_VM_KINDS } from "./usage.ts";
 
 /** What the user should verify if today's site fails each check. */
 const SUSPECTS: Readonly<Record<string, string>> = {
@@ -37,9 +37,9 @@ export function checksFailedByCurrentEstate(current: HostDesign): NonNullable<Si
   );
   const bare = hostDesignWithChanges(current, Object.fromEntries(unmanaged));
   const today = bare instanceof ScenarioError ? current : bare;
-  return sizedClusters(today).flatMap((cluster) => {
+  return clustersToSize(today).flatMap((cluster) => {
     const sized = { ...cluster, failures: 0 };
-    const normal = balancesOf(today, sized).filter(
+    const normal = resourceBalancesOf(today, sized).filter(
       ({ lost, tiedTo }) => lost === undefined && tiedTo === undefined,
     );
     return [
@@ -52,9 +52,9 @@ export function checksFailedByCurrentEstate(current: HostDesign): NonNullable<Si
 }
 
 /** Returns the number of running VMs whose disk size is unknown, and therefore assumed. */
-export function unknownDisksIn(
+export function countVmsWithUnknownDisk(
   { resolved: { scenario, written } }: HostDesign,
-  { name }: SizedCluster,
+  { name }: ClusterToSize,
 ): number {
   const unstated = sumBy(groupsOf(scenario, name), ({ key, spec }) => {
     const group = valueAt(written, ["clusters", name, "instances", key]);
@@ -67,9 +67,9 @@ export function unknownDisksIn(
 }
 
 /** Returns a sentence for each input that decides the number of hosts, but is unknown. */
-export function describeUnknownInputs(today: HostDesign, clusters: readonly SizedCluster[]): string[] {
+export function describeUnknownInputs(today: HostDesign, clusters: readonly ClusterToSize[]): string[] {
   const { scenario, written } = today.resolved;
-  const disks = sumBy(clusters, (sized) => unknownDisksIn(today, sized));
+  const disks = sumBy(clusters, (sized) => countVmsWithUnknownDisk(today, sized));
   const idle = sumBy(
     clusters.flatMap((sized) => totalsNeedingCapacity(today, sized, UNSIMULATED_VM_KINDS.data)),
     ({ unknownDisks }) => unknownDisks,
@@ -94,12 +94,12 @@ export function describeUnknownInputs(today: HostDesign, clusters: readonly Size
     clusters.some(
       ({ name }) => scenario.exported?.[name]?.running?.count && !scenario.exported[name].largest,
     ) && "The estate does not list its largest VMs, which may not fit on these hosts. Import it again.",
-    clusters.some(({ name }) => limitedGroupsOf(today.resolved, name).length > 0) &&
+    clusters.some(({ name }) => hostRestrictedGroupsOf(today.resolved, name).length > 0) &&
       "Some of today's hosts cannot run some VMs. A design assumes that all its hosts have the same CPU features, datastores and networks.",
     disks > 0 &&
-      `The disk size of ${pluralize(disks, "VM")} is unknown, so ${ASSUMED_DISK / 1e9} GB per VM is assumed. Set "disk".`,
+      `The disk size of ${pluralize(disks, "VM")} is unknown, so ${ASSUMED_DISK_BYTES / 1e9} GB per VM is assumed. Set "disk".`,
     idle > 0 &&
-      `The exports give no disk size for ${pluralize(idle, "stopped VM or placeholder", "stopped VMs or placeholders")}, so ${ASSUMED_DISK / 1e9} GB per VM is assumed.`,
+      `The exports give no disk size for ${pluralize(idle, "stopped VM or placeholder", "stopped VMs or placeholders")}, so ${ASSUMED_DISK_BYTES / 1e9} GB per VM is assumed.`,
     unsized > 0 &&
       `The exports lack the size or the cluster of ${pluralize(unsized, "VM")}. The totals include what is known, so check those rows.`,
     (lacksDemand || scenario.gaps?.["peak-load"]) &&

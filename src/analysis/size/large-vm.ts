@@ -2,7 +2,7 @@
 
 import { sumBy } from "../../statistics/sum.ts";
 import { amountText, gibText } from "./amounts.ts";
-import { clusterIn, type HostDesign, type SizedCluster, vmHostsOf } from "./design.ts";
+import { type ClusterToSize, clusterIn, type HostDesign, vmHostsOf } from "./design.ts";
 import type { FailedCheck } from "./sizing.ts";
 import { groupsOfVms } from "./usage.ts";
 
@@ -22,7 +22,7 @@ export interface LargeVm {
  * Returns the VM that takes the largest share of an average host's memory or CPU, or undefined if that share
  * is below `LARGE_SHARE`.
  */
-export function largeVmOf({ model }: HostDesign, sized: SizedCluster): LargeVm | undefined {
+export function largeVmOf({ model }: HostDesign, sized: ClusterToSize): LargeVm | undefined {
   const cluster = clusterIn(model, sized);
   const hosts = vmHostsOf(model, cluster).map((host) => model.hosts[host]);
   const meanCores = sumBy(hosts, ({ cores }) => cores) / hosts.length;

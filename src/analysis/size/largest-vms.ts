@@ -5,7 +5,7 @@
 import type { ExportedTotal } from "../../scenario/schema/exported.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { amountText, gibText } from "./amounts.ts";
-import type { HostDesign, SizedCluster } from "./design.ts";
+import type { ClusterToSize, HostDesign } from "./design.ts";
 import { type Machine, machinesOf, runsVms } from "./machines.ts";
 import type { FailedCheck } from "./sizing.ts";
 
@@ -26,7 +26,7 @@ interface Need {
   readonly offerText: (amount: number) => string;
 }
 
-function needsOf({ resolved: { scenario } }: HostDesign, sized: SizedCluster): Need[] {
+function needsOf({ resolved: { scenario } }: HostDesign, sized: ClusterToSize): Need[] {
   const { largest, widest } = scenario.exported?.[sized.name] ?? {};
   const isKept = (vm: ExportedTotal | undefined): vm is ExportedTotal =>
     vm !== undefined && vm.keep !== false;
@@ -65,7 +65,7 @@ function needsOf({ resolved: { scenario } }: HostDesign, sized: SizedCluster): N
  * Returns a failed check if some VM is too large for every host of `design`. Adding hosts cannot fix such a
  * failure.
  */
-export function oversizedVm(design: HostDesign, sized: SizedCluster): FailedCheck | undefined {
+export function failedOversizedVmCheck(design: HostDesign, sized: ClusterToSize): FailedCheck | undefined {
   const machines = machinesOf(design, sized).filter(runsVms);
   for (const { check, name, amount, size, offeredBy, offerText } of needsOf(design, sized)) {
     const most = machines.reduce((best, machine) => Math.max(best, offeredBy(machine)), 0);
@@ -83,7 +83,7 @@ export function oversizedVm(design: HostDesign, sized: SizedCluster): FailedChec
  * Checks that each of the largest VMs still fits on some host after the number of host failures that the
  * cluster must survive.
  */
-export function checkLargestVmsFit(design: HostDesign, sized: SizedCluster): FailedCheck | undefined {
+export function checkLargestVmsFit(design: HostDesign, sized: ClusterToSize): FailedCheck | undefined {
   const machines = machinesOf(design, sized).filter(runsVms);
   for (const { check, name, amount, size, offeredBy } of needsOf(design, sized)) {
     const fitting = machines.filter((machine) => offeredBy(machine) >= amount).length;

@@ -1,18 +1,18 @@
 /** The patches that give a design its storage, its witnesses and the locations of its controllers. */
-import { PRODUCTION } from "../../catalog/production.ts";
+import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
 import type { Model } from "../../model/model.ts";
 import { majority } from "../../model/structure/terms.ts";
-import type { Resolved } from "../../scenario/load/load.ts";
+import type { ResolvedScenario } from "../../scenario/load/load.ts";
 import { pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
 import { choiceSettings } from "../../scenario/translation/draft.ts";
 import { stretchedStorageOn } from "../../scenario/translation/settings.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import type { DesignFailure } from "../../warnings/overload/design-failures.ts";
+import type { FailureToSurvive } from "../../warnings/overload/design-failures.ts";
 import {
+  type ClusterToSize,
   clusterIn,
   type HostDesign,
   locationLossesToSurvive,
-  type SizedCluster,
   vmHostsOf,
 } from "./design.ts";
 import { controlQuorums } from "./machines.ts";
@@ -23,7 +23,7 @@ import { controlQuorums } from "./machines.ts";
  */
 interface Division {
   readonly level: string;
-  readonly places: readonly DesignFailure[];
+  readonly places: readonly FailureToSurvive[];
 }
 
 /**
@@ -31,7 +31,7 @@ interface Division {
  * is none. The coarsest split has the fewest locations. A split into two counts only if together they hold
  * all hosts.
  */
-export function coarsestLocationSplit(model: Model, sized: SizedCluster): Division | undefined {
+export function coarsestLocationSplit(model: Model, sized: ClusterToSize): Division | undefined {
   const cluster = clusterIn(model, sized);
   const open = vmHostsOf(model, cluster);
   const used = locationLossesToSurvive(model, cluster).filter(({ hosts }) =>
@@ -57,7 +57,7 @@ export function coarsestLocationSplit(model: Model, sized: SizedCluster): Divisi
  */
 function witnessOf(
   { resolved, model }: HostDesign,
-  sized: SizedCluster,
+  sized: ClusterToSize,
   { level, places }: Division,
 ): [name: string, patch: RawMap] {
   const { witness } = choiceSettings(valueAt(resolved.written, ["clusters", sized.name, "storage"]));
@@ -83,12 +83,12 @@ function witnessOf(
  */
 export function storagePatch(
   today: HostDesign,
-  target: Resolved,
-  sized: SizedCluster,
+  target: ResolvedScenario,
+  sized: ClusterToSize,
   isOwn: boolean,
 ): RawMap {
   const { on, storage, instances = {} } = target.scenario.clusters[sized.name];
-  const [product] = Object.keys(PRODUCTION[on.name]?.datastores ?? {});
+  const [product] = Object.keys(PRODUCTION_SETUPS[on.name]?.datastores ?? {});
   if (product === undefined || !(isOwn || storage.store)) return {};
   const path = (...keys: string[]): string => pathText(["clusters", sized.name, ...keys, "storage"]);
   const existing = [storage, ...Object.values(instances).map((group) => group.storage)].find(
@@ -113,7 +113,11 @@ export function storagePatch(
   return { ...moved, [path()]: existing ? valueAt(target.written, existing.path) : created };
 }
 
-function votersPatch({ scenario }: Resolved, { name }: SizedCluster, members: readonly string[]): RawMap {
+function votersPatch(
+  { scenario }: ResolvedScenario,
+  { name }: ClusterToSize,
+  members: readonly string[],
+): RawMap {
   const plane = String(scenario.clusters[name].management);
   return Object.fromEntries(
     Object.keys(scenario.services?.[plane]?.quorum ?? {}).map((quorum) => [
@@ -127,10 +131,10 @@ function votersPatch({ scenario }: Resolved, { name }: SizedCluster, members: re
  * Gives a cluster of two hosts a QDevice, which is Corosync's external third vote. It is modeled as a rack of
  * its own. The patch is empty if the scenario lists the voters itself.
  */
-export function qdevicePatch(target: Resolved, sized: SizedCluster): RawMap {
+export function qdevicePatch(target: ResolvedScenario, sized: ClusterToSize): RawMap {
   const { on, management, isSelfManaged } = target.scenario.clusters[sized.name];
   if (
-    !PRODUCTION[on.name]?.hasQdevice ||
+    !PRODUCTION_SETUPS[on.name]?.hasQdevice ||
     !isSelfManaged ||
     valueAt(target.written, ["services", String(management), "quorum"])
   )
@@ -146,7 +150,7 @@ export function qdevicePatch(target: Resolved, sized: SizedCluster): RawMap {
  * Returns the patch that spreads the control plane's voters over three locations. The patch is empty unless
  * the loss of one location would leave the voters without a majority.
  */
-export function votesPatch(design: HostDesign, sized: SizedCluster): RawMap {
+export function spreadVotersPatch(design: HostDesign, sized: ClusterToSize): RawMap {
   const { model, resolved } = design;
   const cluster = clusterIn(model, sized);
   const [{ members } = { members: [] }] = controlQuorums(model, cluster);
@@ -154,7 +158,7 @@ export function votesPatch(design: HostDesign, sized: SizedCluster): RawMap {
     members.length > 0 && members.every(({ kind }) => kind === "host")
       ? coarsestLocationSplit(model, sized)
       : undefined;
-  const votesOutside = ({ hosts }: DesignFailure): number =>
+  const votesOutside = ({ hosts }: FailureToSurvive): number =>
     members.filter(({ index }) => !hosts.has(index)).length;
   if (!division?.places.some((place) => votesOutside(place) < majority(members.length))) return {};
   const places = division.places.slice(0, 3);

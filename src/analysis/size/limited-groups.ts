@@ -2,14 +2,14 @@
  * Removes the host restrictions that an import placed on VMs because today's hosts differ in their CPUs,
  * datastores or networks. The hosts of a design are assumed to be alike.
  */
-import type { Resolved } from "../../scenario/load/load.ts";
+import type { ResolvedScenario } from "../../scenario/load/load.ts";
 import { pathText, type RawMap } from "../../scenario/paths.ts";
 
 /**
  * Returns the keys of the groups in the cluster `name` that the import restricted to some hosts, except those
  * whose restriction the user has changed.
  */
-export function limitedGroupsOf({ scenario }: Resolved, name: string): string[] {
+export function hostRestrictedGroupsOf({ scenario }: ResolvedScenario, name: string): string[] {
   const { instances = {} } = scenario.clusters[name];
   return Object.entries(scenario.exported?.[name]?.limited?.groups ?? {})
     .filter(([key, hosts]) => String(instances[key]?.in?.only.map((place) => place.name)) === String(hosts))
@@ -20,14 +20,14 @@ export function limitedGroupsOf({ scenario }: Resolved, name: string): string[] 
  * Returns the patch that lifts the host restrictions that the import placed on the groups of the cluster
  * `name`.
  */
-export function removeHostLimitsPatch(target: Resolved, name: string): RawMap {
+export function removeHostLimitsPatch(target: ResolvedScenario, name: string): RawMap {
   // If the platform has dedicated controllers, `in` is set to the whole cluster, which is safe because the
   // controllers have no disks for VMs. Otherwise `in` is removed, because naming the cluster would let VMs
   // run on its controllers.
   const { on } = target.scenario.clusters[name];
   const places = on.management?.controllers === "apart" ? name : null;
   return Object.fromEntries(
-    limitedGroupsOf(target, name).map((key) => [
+    hostRestrictedGroupsOf(target, name).map((key) => [
       pathText(["clusters", name, "instances", key, "in"]),
       places,
     ]),

@@ -1,12 +1,12 @@
 /** Lists the physical machines of a design, with the capacity that remains after the platform's overhead. */
-import { PRODUCTION, platformOverhead } from "../../catalog/production.ts";
+import { PRODUCTION_SETUPS, platformOverhead } from "../../catalog/production.ts";
 import type { Cluster } from "../../model/clusters.ts";
 import type { Model } from "../../model/model.ts";
 import type { Quorum } from "../../model/quorums.ts";
 import { locationsOf } from "../../scenario/compile/domains/domain-graph.ts";
 import { valueAt } from "../../scenario/paths.ts";
 import { productOf } from "../../warnings/platform-needs.ts";
-import { clusterIn, type HostDesign, hostGroupsOf, type SizedCluster, vmHostsOf } from "./design.ts";
+import { type ClusterToSize, clusterIn, type HostDesign, hostGroupsOf, vmHostsOf } from "./design.ts";
 import type { HostRole } from "./sizing.ts";
 
 export interface Machine {
@@ -30,11 +30,11 @@ export function runsVms({ role }: { readonly role: HostRole }): boolean {
  */
 export function machinesOf(
   { resolved: { scenario, written }, model }: HostDesign,
-  sized: SizedCluster,
+  sized: ClusterToSize,
 ): Machine[] {
   const cluster = clusterIn(model, sized);
   const open = new Set(vmHostsOf(model, cluster));
-  const setup = PRODUCTION[cluster.platform];
+  const setup = PRODUCTION_SETUPS[cluster.platform];
   const datastores = model.stores.filter((store) => model.clusters[store.cluster] === cluster).map(productOf);
   const roleOf = (host: number): HostRole => {
     const isController = cluster.controllers?.includes(host);
@@ -71,7 +71,7 @@ export function controlQuorums({ services, quorums }: Model, { management }: Clu
  * Counts, for each cluster, the witness machines that must be bought although the model represents them only
  * as locations. A witness that several clusters share is counted for the first of them.
  */
-export function witnessCounts(model: Model, clusters: readonly SizedCluster[]): number[] {
+export function witnessCounts(model: Model, clusters: readonly ClusterToSize[]): number[] {
   const counted = new Set<number>();
   return clusters.map((sized) => {
     const cluster = clusterIn(model, sized);

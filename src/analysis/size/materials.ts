@@ -5,16 +5,16 @@ import type { CellValue } from "../../storage/write-rows.ts";
 import { MATERIALS } from "../../tables/schemas/materials.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { roundUpToThreeDigits } from "./amounts.ts";
-import { clusterIn, type HostDesign, type SizedCluster } from "./design.ts";
+import { type ClusterToSize, clusterIn, type HostDesign } from "./design.ts";
 import { machinesOf, runsVms } from "./machines.ts";
 import { hostPrice, type PriceSheet, USUAL_SOCKETS } from "./prices.ts";
-import type { ClusterUse, HostLine, HostRole, Sizing } from "./sizing.ts";
+import type { ClusterUtilization, HostLine, HostRole, Sizing } from "./sizing.ts";
 import {
-  balancesOf,
   dataBytesByStorage,
   datastoreNeedOf,
   groupsOfVms,
   normalAndWorstBalances,
+  resourceBalancesOf,
 } from "./usage.ts";
 
 /**
@@ -23,7 +23,7 @@ import {
  */
 export function hostLines(
   design: HostDesign,
-  sized: SizedCluster,
+  sized: ClusterToSize,
   witnesses: number,
   prices: PriceSheet | undefined,
 ): HostLine[] {
@@ -81,14 +81,14 @@ export function hostLines(
  */
 export function clusterUtilizationOf(
   design: HostDesign,
-  sized: SizedCluster,
+  sized: ClusterToSize,
   lines: readonly HostLine[],
-): ClusterUse {
-  const balances = balancesOf(design, sized);
+): ClusterUtilization {
+  const balances = resourceBalancesOf(design, sized);
   const [memory, cores, threads] = (["memory", "cores", "threads"] as const).map((resource) =>
     normalAndWorstBalances(balances, resource),
   );
-  const shares = (pair: readonly { need: number; left: number }[]): ClusterUse["cpu"] => {
+  const shares = (pair: readonly { need: number; left: number }[]): ClusterUtilization["cpu"] => {
     const [before, after] = pair.map(({ need, left }) => (left > 0 ? need / left : null));
     return { before, after };
   };

@@ -10,7 +10,7 @@ import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
 import { Experiment } from "../designs/experiment.ts";
 import { meanDifference } from "../designs/figures.ts";
 import { isOverBudget, sloStatusesOf, worstVerdict } from "../designs/slo-status.ts";
-import { averageVmIn, withSampledVms } from "./average-vm.ts";
+import { averageVmServices, withSampledVms } from "./average-vm.ts";
 import type { HostDesign } from "./design.ts";
 
 /**
@@ -69,7 +69,7 @@ export class PlatformMeasurement {
   async precise(design: HostDesign): Promise<Evaluation> {
     const { confidence, services } = this.#options;
     const [evaluation] = await this.#until([design], ([each]) => {
-      const average = averageVmIn(each.model);
+      const average = averageVmServices(each.model);
       const isPrecise = [
         downtimesOf(each, services),
         ...(average.services.length > 0 ? [each.downtimes(average)] : []),
@@ -139,12 +139,12 @@ export class PlatformMeasurement {
   }
 }
 
-export function servicesIn({ model }: Evaluation, names: readonly string[]): number[] {
+export function serviceIndexesIn({ model }: Evaluation, names: readonly string[]): number[] {
   return [...model.services.keys()].filter((service) => names.includes(model.services[service].name));
 }
 
 function downtimesOf(evaluation: Evaluation, names: readonly string[]): Float64Array {
-  const services = servicesIn(evaluation, names);
+  const services = serviceIndexesIn(evaluation, names);
   return evaluation.downtimes({ services, weights: services.map(() => 1) });
 }
 

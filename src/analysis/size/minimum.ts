@@ -4,12 +4,12 @@ import { ScenarioError } from "../../scenario/load/problems.ts";
 import { mapValues } from "../../scenario/paths.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { pluralize } from "../../text/format/format.ts";
-import { clusterIn, type HostCounts, type HostDesign, type SizedCluster } from "./design.ts";
+import { type ClusterToSize, clusterIn, type HostCounts, type HostDesign } from "./design.ts";
 import { COMPACT_CLUSTER_LIMITS, type DesignFamily } from "./family.ts";
 import { smallestPassingCount } from "./fewest-steps.ts";
 import { countsAfterAddingHosts } from "./host-order.ts";
 import { largeVmOf, withVmAsCause } from "./large-vm.ts";
-import { oversizedVm } from "./largest-vms.ts";
+import { failedOversizedVmCheck } from "./largest-vms.ts";
 import { firstFailedSimulatedCheck } from "./simulated-checks.ts";
 import type { FailedCheck } from "./sizing.ts";
 import { failedQuorumCheck, firstFailedCapacityCheck, invalidDesignAsFailedCheck } from "./totals.ts";
@@ -39,7 +39,7 @@ const EXTRA_STEPS = {
 /** The most steps that are added so that a quorum of hosts survives the loss of any location. */
 const BALANCING_STEPS = 4;
 
-export interface LimitedDesign {
+export interface DesignWithLimitingChecks {
   readonly design: HostDesign;
   /** For each cluster by name, the check that fails with one host fewer. */
   readonly limits: ReadonlyMap<string, FailedCheck>;
@@ -56,15 +56,15 @@ interface ClusterMinimum {
  * hosts. Before each check it awaits `pause` with the index of the cluster, so that the caller can show
  * progress and handle an interruption.
  */
-export async function capacityMinimum(
+export async function smallestDesignByCapacity(
   family: DesignFamily,
   pause: (cluster: number) => Promise<void>,
-): Promise<LimitedDesign | FailedCheck> {
+): Promise<DesignWithLimitingChecks | FailedCheck> {
   const { clusters, tooSmall } = family;
   if (tooSmall !== undefined) return tooSmall;
   const valid = await firstValidDesign(family, () => pause(0));
   if (valid instanceof ScenarioError) return family.tooLarge(valid) ?? invalidDesignAsFailedCheck(valid);
-  const oversized = clusters.flatMap((cluster) => oversizedVm(valid, cluster) ?? []).at(0);
+  const oversized = clusters.flatMap((cluster) => failedOversizedVmCheck(valid, cluster) ?? []).at(0);
   if (oversized !== undefined) return oversized;
   let { counts } = valid;
   const limits = new Map<string, FailedCheck>();
@@ -103,7 +103,7 @@ async function firstValidDesign(
 export function addHostsKeepingQuorumBalance(
   family: DesignFamily,
   counts: HostCounts,
-  cluster: SizedCluster,
+  cluster: ClusterToSize,
   steps: number,
 ): HostCounts {
   for (let more = steps; more <= steps + BALANCING_STEPS; more++) {
@@ -116,12 +116,12 @@ export function addHostsKeepingQuorumBalance(
 /** Searches for the fewest hosts of one cluster. */
 class ClusterSearch {
   readonly #family: DesignFamily;
-  readonly #cluster: SizedCluster;
+  readonly #cluster: ClusterToSize;
   readonly #pause: () => Promise<void>;
   /** The result of the simulated checks for each design, which is cached because they are slow. */
   readonly #simulated = new Map<HostDesign, FailedCheck | undefined>();
 
-  constructor(family: DesignFamily, cluster: SizedCluster, pause: () => Promise<void>) {
+  constructor(family: DesignFamily, cluster: ClusterToSize, pause: () => Promise<void>) {
     this.#family = family;
     this.#cluster = cluster;
     this.#pause = pause;

@@ -8,7 +8,7 @@ import { type Progress, secondsSince } from "../../runner/pool/progress.ts";
 import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
 import type { DesignFamily } from "./family.ts";
 import { type MeasurementOptions, PlatformMeasurement } from "./measurement.ts";
-import { capacityMinimum, type LimitedDesign } from "./minimum.ts";
+import { type DesignWithLimitingChecks, smallestDesignByCapacity } from "./minimum.ts";
 import type { FailedCheck } from "./sizing.ts";
 
 /**
@@ -16,7 +16,7 @@ import type { FailedCheck } from "./sizing.ts";
  * feasible, it is the failed check instead.
  */
 type Preparation =
-  | { readonly minimum: LimitedDesign; readonly measurement: Promise<PlatformMeasurement> }
+  | { readonly minimum: DesignWithLimitingChecks; readonly measurement: Promise<PlatformMeasurement> }
   | FailedCheck;
 
 export class PlatformPreparations {
@@ -55,7 +55,7 @@ export class PlatformPreparations {
       if (index === this.#current) runner.report(progress);
     };
     const start = performance.now();
-    const minimum = await capacityMinimum(family, async (done) => {
+    const minimum = await smallestDesignByCapacity(family, async (done) => {
       report({
         phase: "sets",
         done,

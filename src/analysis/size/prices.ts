@@ -1,12 +1,12 @@
 /** Reads a price sheet, and prices a design with it. */
 
-import { PRODUCTION } from "../../catalog/production.ts";
+import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
 import { scenarioText } from "../../scenario/input-files.ts";
-import { parseRaw } from "../../scenario/load/load.ts";
+import { parseYamlMap } from "../../scenario/load/load.ts";
 import { scenarioError } from "../../scenario/load/problems.ts";
 import { asMap, type KeyPath } from "../../scenario/paths.ts";
 import { ConfigNode, ReadContext } from "../../scenario/schema/config-node.ts";
-import { map, named } from "../../scenario/schema/maps.ts";
+import { map, mapOfNamedEntries } from "../../scenario/schema/maps.ts";
 import { type Money, money } from "../../scenario/schema/money.ts";
 import {
   count,
@@ -20,7 +20,7 @@ import {
 } from "../../scenario/schema/type.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { suggestion } from "../../text/nearest.ts";
+import { spellingSuggestionText } from "../../text/nearest.ts";
 import { YEAR } from "../../text/units.ts";
 import { runsVms } from "./machines.ts";
 import { type HostLine, LICENSE_UNITS, type LicenseLine } from "./sizing.ts";
@@ -44,7 +44,7 @@ const sheet = map({
   perMemoryGiB: optional(yearly, "price of each GiB of memory, added to that of a host"),
   perDiskTB: optional(yearly, "price of each TB of raw disk, added to that of a host"),
   sockets: optional(count(1, 64), "sockets of the hosts whose number is unknown; by default 2"),
-  licenses: required(named(list(license)), "licenses of each platform"),
+  licenses: required(mapOfNamedEntries(list(license)), "licenses of each platform"),
 });
 
 export type PriceSheet = ValueOf<typeof sheet>;
@@ -58,7 +58,7 @@ export function readPrices(
   platforms: readonly string[],
   text = scenarioText(file),
 ): PriceSheet {
-  const { file: source, data } = parseRaw(
+  const { file: source, data } = parseYamlMap(
     text,
     file,
     "a price sheet must be a YAML map with the keys host and licenses",
@@ -76,10 +76,11 @@ export function readPrices(
   };
   for (const key of ["host", "controller", "witness", "perCore", "perMemoryGiB", "perDiskTB"] as const)
     checkAmount([key], prices[key] ?? prices.host);
-  const known = [...new Set([...Object.keys(PRODUCTION), ...platforms])];
+  const known = [...new Set([...Object.keys(PRODUCTION_SETUPS), ...platforms])];
   for (const [platform, licenses] of Object.entries(prices.licenses)) {
     const path = ["licenses", platform];
-    if (!known.includes(platform)) refuse(path, `there is no such platform; ${suggestion(platform, known)}`);
+    if (!known.includes(platform))
+      refuse(path, `there is no such platform; ${spellingSuggestionText(platform, known)}`);
     for (const { price, per, minimumPerSocket, includedPerCore } of licenses) {
       if (includedPerCore !== undefined && per !== "TiB")
         refuse(path, '"includedPerCore" applies only to licenses per TiB; remove it');

@@ -1,27 +1,27 @@
 /** Validates the inputs of `quorate size` before anything is simulated or written. */
 
-import { PRODUCTION } from "../../catalog/production.ts";
+import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
 import { isScriptOnly } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
 import { hasObjective, type Service } from "../../model/services.ts";
-import type { Request } from "../../runner/checkpoints/request.ts";
-import { type RunScenario, runScenario } from "../../runner/stored/scenario.ts";
+import type { StoredRequest } from "../../runner/checkpoints/request.ts";
+import { describeScenarioForRun, type RunScenario } from "../../runner/stored/scenario.ts";
 import { compile } from "../../scenario/compile/compile.ts";
 import { scenarioText } from "../../scenario/input-files.ts";
 import {
-  parseRaw,
-  type Resolved,
+  parseYamlMap,
+  type ResolvedScenario,
   readScenario,
   resolveInclude,
   variantsIn,
 } from "../../scenario/load/load.ts";
 import { scenarioError } from "../../scenario/load/problems.ts";
 import { isManagementPlaneName } from "../../scenario/schema/management.ts";
-import { TRANSLATE } from "../../scenario/translation/translate.ts";
+import { TRANSLATE_KEY } from "../../scenario/translation/translate.ts";
 import { SIZED_FILES } from "../../storage/run-folder.ts";
 import { scenarioFiles } from "../designs/scenario-files.ts";
 import { targetsOf } from "../designs/targets.ts";
-import { clusterIn, type HostDesign, sizedClusters } from "./design.ts";
+import { clusterIn, clustersToSize, type HostDesign } from "./design.ts";
 import { DesignFamily, type DesignInputs } from "./family.ts";
 import { type PriceSheet, readPrices } from "./prices.ts";
 
@@ -37,7 +37,7 @@ export interface SizeInputs extends DesignInputs {
   readonly prices?: string;
 }
 
-export interface SizeQuestion {
+export interface PreparedSizing {
   readonly scenario: RunScenario;
   /**
    * The baseline, read back from the text of sized.yaml, so that `compare` later simulates exactly the same
@@ -49,19 +49,19 @@ export interface SizeQuestion {
   readonly growth: number;
   readonly prices: PriceSheet | undefined;
   /** The inputs as request.json stores them. */
-  readonly asked: Request["size"];
+  readonly asked: StoredRequest["size"];
 }
 
 /**
  * Validates the scenario and the inputs, and prepares the baseline and a design family for each platform.
  * Throws a ScenarioError if the scenario cannot be sized, or if the price sheet is invalid.
  */
-export function sizeQuestion(
-  resolved: Resolved,
+export function prepareSizing(
+  resolved: ResolvedScenario,
   model: Model,
   { platforms, host = {}, growth = 0, vcpuRatio, headroom, storage, prices }: SizeInputs,
   priceSheet = prices === undefined ? undefined : scenarioText(prices),
-): SizeQuestion {
+): PreparedSizing {
   const refusal = (key: string, message: string): Error =>
     scenarioError(resolved.source, [{ path: [key], message, atKey: true }]);
   if (resolved.legacy)
@@ -71,7 +71,7 @@ export function sizeQuestion(
     );
   if (isScriptOnly(model))
     throw refusal("script", "a script gives no downtime per year; allow random failures");
-  const clusters = sizedClusters({ resolved, model, counts: {} });
+  const clusters = clustersToSize({ resolved, model, counts: {} });
   const current = [...new Set(clusters.map((sized) => clusterIn(model, sized).platform))];
   if (clusters.every((sized) => clusterIn(model, sized).instances.length === 0))
     throw refusal(
@@ -92,11 +92,11 @@ export function sizeQuestion(
   const today = { resolved: flat, model: compile(flat), counts: {} };
   const names =
     platforms ??
-    (current.length === 1 && Object.hasOwn(PRODUCTION, current[0]) ? current : [CURRENT_PLATFORM]);
+    (current.length === 1 && Object.hasOwn(PRODUCTION_SETUPS, current[0]) ? current : [CURRENT_PLATFORM]);
   const { asWritten } = resolved;
   const variants = [
     ...variantsIn(
-      resolveInclude(parseRaw(asWritten.text, asWritten.fileName), (name) => asWritten.files[name]),
+      resolveInclude(parseYamlMap(asWritten.text, asWritten.fileName), (name) => asWritten.files[name]),
       asWritten.ownName,
       asWritten.overrides,
     ).variants,
@@ -104,8 +104,8 @@ export function sizeQuestion(
   const inputs = { host, growth, vcpuRatio, headroom, storage };
   const families = new Map(
     names.map((platform) => {
-      const [variant, own = { [TRANSLATE]: platform }] =
-        variants.find(([, changes]) => changes[TRANSLATE] === platform) ?? [];
+      const [variant, own = { [TRANSLATE_KEY]: platform }] =
+        variants.find(([, changes]) => changes[TRANSLATE_KEY] === platform) ?? [];
       // The user's variant is read here so that any error points to its position in the user's file.
       if (variant !== undefined) readScenario({ ...asWritten, variant });
       return [platform, new DesignFamily(today, platform === CURRENT_PLATFORM ? {} : own, inputs)];
@@ -130,7 +130,7 @@ export function sizeQuestion(
   if (services.length === 0)
     throw refusal("clusters", 'the scenario has no services to compare; add one under "services"');
   return {
-    scenario: runScenario(resolved, model),
+    scenario: describeScenarioForRun(resolved, model),
     today,
     families,
     services: (services.some(hasObjective) ? services.filter(hasObjective) : services).map(

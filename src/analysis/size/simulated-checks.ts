@@ -1,7 +1,10 @@
 /** Checks a cluster by simulating it at peak load, without random failures. */
 
-import { atPeak } from "../../engine/failure-tests/peak-load-test.ts";
-import { SMALL_SAMPLE, sampledPlacements } from "../../engine/failure-tests/sampled-placements.ts";
+import { withPeakCpuDemand } from "../../engine/failure-tests/peak-load-test.ts";
+import {
+  SMALL_PLACEMENT_SAMPLE_SIZE,
+  sampledPlacements,
+} from "../../engine/failure-tests/sampled-placements.ts";
 import type { EventHandlers } from "../../engine/mechanisms/dispatcher.ts";
 import { Simulation } from "../../engine/simulation.ts";
 import { withoutRandomFaults } from "../../model/injection/without-random-faults.ts";
@@ -11,7 +14,7 @@ import { ScenarioError } from "../../scenario/load/problems.ts";
 import { DAY } from "../../text/units.ts";
 import { overloadOf } from "../../warnings/overload/overload.ts";
 import { type OverloadFigures, overloadText } from "../../warnings/wording/overload-catalog.ts";
-import { type HostDesign, indexIn, type SizedCluster } from "./design.ts";
+import { type ClusterToSize, clusterIndexIn, type HostDesign } from "./design.ts";
 import { hostDesignWithChanges } from "./family.ts";
 import type { FailedCheck } from "./sizing.ts";
 import { invalidDesignAsFailedCheck } from "./totals.ts";
@@ -26,8 +29,8 @@ const ROLLOUT = "drill_of_size";
 const HOST_TIME = DAY;
 
 /** Places the VMs, fails hosts and locations, and patches every host. Returns the first check that fails. */
-export function firstFailedSimulatedCheck(design: HostDesign, sized: SizedCluster): FailedCheck | undefined {
-  const index = indexIn(design.model, sized);
+export function firstFailedSimulatedCheck(design: HostDesign, sized: ClusterToSize): FailedCheck | undefined {
+  const index = clusterIndexIn(design.model, sized);
   const groups = design.model.groups.filter(({ cluster }) => cluster === index);
   if (groups.length === 0) return undefined;
   const horizon = HOST_TIME * (1 + design.model.clusters[index].hosts.length);
@@ -45,7 +48,11 @@ export function firstFailedSimulatedCheck(design: HostDesign, sized: SizedCluste
   if (extended instanceof ScenarioError) return invalidDesignAsFailedCheck(extended);
   const { model } = extended;
   const { instances } = model.clusters[index];
-  if (sampledPlacements(model, SMALL_SAMPLE).some((hostOf) => instances.some((vm) => hostOf[vm] < 0)))
+  if (
+    sampledPlacements(model, SMALL_PLACEMENT_SAMPLE_SIZE).some((hostOf) =>
+      instances.some((vm) => hostOf[vm] < 0),
+    )
+  )
     return { check: "placement", reason: "Even without a failure, some VMs find no host." };
   const overload = overloadOf(
     model,
@@ -111,7 +118,7 @@ function canBePatched(model: Model, cluster: number, horizon: number): boolean {
     change.name === ROLLOUT ? change : { ...change, first: Infinity, every: Infinity },
   );
   const quiet = {
-    ...atPeak(withoutRandomFaults(model)),
+    ...withPeakCpuDemand(withoutRandomFaults(model)),
     changes,
     script: [],
     traces: [],

@@ -1,5 +1,5 @@
 /** Implements `quorate size`: finds the smallest design that works on each platform. */
-import { provisionalTime } from "../../runner/provisional.ts";
+import { formatProvisionalDowntime } from "../../runner/provisional.ts";
 import { SIZED_FILES } from "../../storage/run-folder.ts";
 import { MATERIALS } from "../../tables/schemas/materials.ts";
 import { SIZES } from "../../tables/schemas/sizes.ts";
@@ -8,13 +8,13 @@ import type { Evaluation } from "../designs/evaluation.ts";
 import { EvaluationRunner, SearchInterrupted } from "../designs/evaluation-runner.ts";
 import { scenarioFiles } from "../designs/scenario-files.ts";
 import { runSearch, type SearchMetadata, type SearchRequest } from "../designs/store.ts";
-import { describeSized, sizeRows } from "./describe.ts";
-import { indexIn, sizedClusters } from "./design.ts";
+import { describeSizedDesign, sizeRows } from "./describe.ts";
+import { clusterIndexIn, clustersToSize } from "./design.ts";
 import { checksFailedByCurrentEstate, describeUnknownInputs } from "./input-checks.ts";
 import { materialRows } from "./materials.ts";
 import { type MeasurementOptions, PlatformMeasurement } from "./measurement.ts";
 import { PlatformPreparations } from "./preparations.ts";
-import type { SizeQuestion } from "./question.ts";
+import type { PreparedSizing } from "./question.ts";
 import type { Sizing } from "./sizing.ts";
 import { addHostsForAvailability } from "./upward.ts";
 
@@ -24,7 +24,7 @@ type SizingBody = Omit<Sizing, keyof SearchMetadata | "command">;
  * Finds the smallest working design for each platform. After an interruption, the result has only the
  * finished platforms, and no files are written if none was finished.
  */
-export function sizePlatforms(question: SizeQuestion, request: SearchRequest): Promise<Sizing> {
+export function sizePlatforms(question: PreparedSizing, request: SearchRequest): Promise<Sizing> {
   const { scenario, today, families, services, growth, prices } = question;
   return runSearch(
     { command: "size", table: SIZES, scenario, size: question.asked },
@@ -67,7 +67,7 @@ export function sizePlatforms(question: SizeQuestion, request: SearchRequest): P
 /** Adds each design to `body` as soon as it is known, so that an interruption loses only the current one. */
 async function fill(
   body: SizingBody,
-  { today, families, prices }: SizeQuestion,
+  { today, families, prices }: PreparedSizing,
   runner: EvaluationRunner,
   options: MeasurementOptions,
 ): Promise<void> {
@@ -79,7 +79,7 @@ async function fill(
       .flat()
       .map(
         ({ platform, hosts, downtime_s_per_year: { estimate } }) =>
-          `  ${platform}: ${pluralize(hosts, "host")}, downtime ${provisionalTime({ estimate, lower: estimate, upper: estimate })}`,
+          `  ${platform}: ${pluralize(hosts, "host")}, downtime ${formatProvisionalDowntime({ estimate, lower: estimate, upper: estimate })}`,
       ),
     ...pending,
   ];
@@ -91,13 +91,13 @@ async function fill(
   const earlier = new Map<string, Evaluation>();
   const basis = {
     ...options,
-    clusters: sizedClusters(today),
+    clusters: clustersToSize(today),
     current: today,
     today: evaluation,
     earlier,
     prices,
   };
-  body.today = describeSized("today", { design: today, limits: new Map() }, evaluation, basis);
+  body.today = describeSizedDesign("today", { design: today, limits: new Map() }, evaluation, basis);
   earlier.set("today", evaluation);
   for (const [i, [platform, family]] of [...families].entries()) {
     const stage = `${platform} (${i + 1} of ${families.size})`;
@@ -109,7 +109,7 @@ async function fill(
       const { minimum } = preparation;
       const { model } = minimum.design;
       const hosts = family.clusters.reduce(
-        (sum, sized) => sum + model.clusters[indexIn(model, sized)].hosts.length,
+        (sum, sized) => sum + model.clusters[clusterIndexIn(model, sized)].hosts.length,
         0,
       );
       pending = [`  ${platform}: at least ${pluralize(hosts, "host")}`];
@@ -122,7 +122,7 @@ async function fill(
         body.today.downtime_s_per_year.estimate,
       );
       const sized = await measurement.precise(found.design);
-      body.designs.push(describeSized(platform, found, sized, { ...basis, clusters: family.clusters }));
+      body.designs.push(describeSizedDesign(platform, found, sized, { ...basis, clusters: family.clusters }));
       earlier.set(platform, sized);
     }
     pending = [];

@@ -5,8 +5,8 @@
 
 import { z } from "zod";
 import { PLACEMENT_REFUSALS } from "../../model/placement-refusals.ts";
-import { TRANSLATION_KINDS } from "../../scenario/translation/draft.ts";
-import { AMOUNT_SCHEMA, DOMINANT_CAUSE, SEARCH_FIELDS } from "../designs/figures.ts";
+import { TRANSLATION_NOTE_KINDS } from "../../scenario/translation/draft.ts";
+import { DOMINANT_CAUSE_SCHEMA, ESTIMATE_SCHEMA, SEARCH_FIELDS } from "../designs/figures.ts";
 
 /** The checks that a design must pass. See docs/methods/sizing.md. */
 const CHECKS = [
@@ -94,8 +94,8 @@ const ACCOUNT_ROW = z.object({
 });
 
 const COMPARED = z.object({
-  downtime_s_per_year: AMOUNT_SCHEMA,
-  change_s_per_year: AMOUNT_SCHEMA.nullable(),
+  downtime_s_per_year: ESTIMATE_SCHEMA,
+  change_s_per_year: ESTIMATE_SCHEMA.nullable(),
   /**
    * The root cause that contributes most to the change in downtime. It is null if the change is not
    * significant or no cause stands out.
@@ -152,8 +152,8 @@ const DESIGN = z.object({
   average_vm: COMPARED.nullable().optional(),
   services: z.array(COMPARED.extend({ name: z.string() })).optional(),
   /** The downtime of the compared services together, and its difference from today's. */
-  downtime_s_per_year: AMOUNT_SCHEMA,
-  change_s_per_year: AMOUNT_SCHEMA.nullable(),
+  downtime_s_per_year: ESTIMATE_SCHEMA,
+  change_s_per_year: ESTIMATE_SCHEMA.nullable(),
   /** The worst verdict on any SLO, or null without SLOs. */
   verdict: z.enum(["met", "missed", "undecided"]).nullable(),
   /** Present if assumed values could reverse a verdict. */
@@ -167,10 +167,10 @@ const DESIGN = z.object({
    * The largest root causes for the services that miss an SLO or, if none does, for the service with the most
    * downtime.
    */
-  dominant: z.array(DOMINANT_CAUSE),
+  dominant: z.array(DOMINANT_CAUSE_SCHEMA),
   cost_per_year: z.object({ total: z.number(), hosts: z.number(), licenses: z.number() }).nullable(),
   replications: z.int(),
-  notes: z.array(z.object({ kind: z.enum(TRANSLATION_KINDS), text: z.string() })),
+  notes: z.array(z.object({ kind: z.enum(TRANSLATION_NOTE_KINDS), text: z.string() })),
   /** The changes that turn the scenario into this design, in the syntax of a variant. */
   patch: z.record(z.string(), z.unknown()),
 });
@@ -207,9 +207,9 @@ export type FailedCheck = z.infer<typeof SHORTFALL>;
 export type HostLine = z.infer<typeof HOST_LINE>;
 export type HostRole = HostLine["role"];
 export type LicenseLine = z.infer<typeof LICENSE_LINE>;
-export type ClusterUse = z.infer<typeof USE>;
-export type TriedFailure = z.infer<typeof TRIED>;
-export type AccountRow = z.infer<typeof ACCOUNT_ROW>;
+export type ClusterUtilization = z.infer<typeof USE>;
+export type FailureTestOutcome = z.infer<typeof TRIED>;
+export type ReconciliationRow = z.infer<typeof ACCOUNT_ROW>;
 export type ComparedDowntime = z.infer<typeof COMPARED>;
 
 /** Returns whether a change of downtime is at least a second a year, and its interval excludes 0. */
@@ -217,7 +217,7 @@ export function isSignificantDowntimeChange({
   estimate,
   lower,
   upper,
-}: z.infer<typeof AMOUNT_SCHEMA>): boolean {
+}: z.infer<typeof ESTIMATE_SCHEMA>): boolean {
   return (Number(lower) > 0 || Number(upper) < 0) && Math.abs(estimate) >= 1;
 }
 

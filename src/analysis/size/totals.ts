@@ -7,25 +7,25 @@ import { majority } from "../../model/structure/terms.ts";
 import { type Problem, ScenarioError } from "../../scenario/load/problems.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { formatExactPercent, pluralize } from "../../text/format/format.ts";
-import { measuredRedundancy } from "../../warnings/platform-needs.ts";
+import { measuredRawSpaceFactor } from "../../warnings/platform-needs.ts";
 import { formatTerabytes } from "../../warnings/wording/overload-catalog.ts";
 import { amountText, gibText } from "./amounts.ts";
 import {
+  type ClusterToSize,
   clusterIn,
   type HostDesign,
   locationLossesToSurvive,
-  type SizedCluster,
   vmHostsOf,
 } from "./design.ts";
 import { checkLargestVmsFit } from "./largest-vms.ts";
 import { machinesOf, runsVms } from "./machines.ts";
 import type { FailedCheck } from "./sizing.ts";
 import {
-  balancesOf,
   dataBytesByStorage,
   datastoreNeedOf,
   groupsOfVms,
   type ResourceBalance,
+  resourceBalancesOf,
 } from "./usage.ts";
 
 /** The factor by which demand may exceed capacity, to allow for floating-point rounding. */
@@ -43,13 +43,13 @@ const SMALL_SITE = 3;
  */
 export function firstFailedCapacityCheck(
   design: HostDesign | ScenarioError,
-  sized: SizedCluster,
+  sized: ClusterToSize,
 ): FailedCheck | undefined {
   if (design instanceof ScenarioError) return invalidDesignAsFailedCheck(design);
   const { model } = design;
   return (
     failedStandby(design, sized) ??
-    balancesOf(design, sized)
+    resourceBalancesOf(design, sized)
       .flatMap((balance) => failedHeadroomCheck(balance, sized) ?? [])
       .at(0) ??
     checkLargestVmsFit(design, sized) ??
@@ -80,7 +80,7 @@ export function invalidDesignAsFailedCheck({ problems }: ScenarioError): FailedC
   return { check, reason: `The scenario is invalid at ${path}: ${message.replace(/(?<![.?])$/, ".")}` };
 }
 
-function failedStandby(design: HostDesign, sized: SizedCluster): FailedCheck | undefined {
+function failedStandby(design: HostDesign, sized: ClusterToSize): FailedCheck | undefined {
   const { standby, failures, terms } = sized;
   if (standby === undefined) return undefined;
   const factor = 1 + (failures > 0 ? (terms?.growth ?? 0) : 0);
@@ -102,7 +102,7 @@ function failedStandby(design: HostDesign, sized: SizedCluster): FailedCheck | u
  */
 export function failedHeadroomCheck(
   { resource, lost, tiedTo, need, left }: ResourceBalance,
-  { terms }: SizedCluster,
+  { terms }: ClusterToSize,
 ): FailedCheck | undefined {
   const { headroom = 0, vcpuRatio = Infinity } = terms ?? {};
   const isRatio = resource === "threads";
@@ -139,7 +139,7 @@ function failedRules(model: Model, cluster: Cluster, separated: readonly string[
 }
 
 /** Returns the groups whose soft anti-affinity needs every host, so that each drain breaks it. */
-export function groupsJoinedByPatching(model: Model, sized: SizedCluster): string[] {
+export function groupsColocatedByPatching(model: Model, sized: ClusterToSize): string[] {
   const cluster = clusterIn(model, sized);
   const hosts = vmHostsOf(model, cluster).length;
   return rulesOverHosts(model, cluster, sized.separated)
@@ -166,7 +166,7 @@ function rulesOverHosts(
 /**
  * Returns a failed check if the distributed datastore or the hosts' local disks cannot hold the VMs' data.
  */
-export function failedDiskSpaceCheck(design: HostDesign, sized: SizedCluster): FailedCheck | undefined {
+export function failedDiskSpaceCheck(design: HostDesign, sized: ClusterToSize): FailedCheck | undefined {
   const { model } = design;
   const { holders, needed, left = Infinity } = datastoreNeedOf(design, sized);
   if (needed > left * ROUNDING)
@@ -231,7 +231,7 @@ function hostsOfPolicy(factor: number | undefined, hostsToday: number): number {
  */
 export function failedReplicaHostCheck(
   design: HostDesign,
-  sized: SizedCluster,
+  sized: ClusterToSize,
   needsSpare = sized.hostsToday > SMALL_SITE,
 ): FailedCheck | undefined {
   const { holders } = datastoreNeedOf(design, sized);
@@ -242,7 +242,7 @@ export function failedReplicaHostCheck(
       holders.length === 0
     )
       continue;
-    const factor = measuredRedundancy(design.resolved.scenario, clusterIn(design.model, sized), store);
+    const factor = measuredRawSpaceFactor(design.resolved.scenario, clusterIn(design.model, sized), store);
     const parts = store.witnessAt
       ? store.replicas
       : Math.max(store.replicas + store.witnesses, hostsOfPolicy(factor, sized.hostsToday));
@@ -261,7 +261,7 @@ export function failedReplicaHostCheck(
  * votes, and quorums of VMs, which it assumes to be spread evenly. Unlike the capacity checks, it can start
  * to fail when a host is added, because one location may then hold half of the votes.
  */
-export function failedQuorumCheck(model: Model, sized: SizedCluster): FailedCheck | undefined {
+export function failedQuorumCheck(model: Model, sized: ClusterToSize): FailedCheck | undefined {
   const cluster = clusterIn(model, sized);
   const [open, { failures }] = [vmHostsOf(model, cluster).length, sized];
   for (const { name, members } of model.quorums) {

@@ -1,18 +1,21 @@
 /** Simulates each failure that a design is meant to survive, including its effects on quorums and storage. */
-import { atPeak, PeakLoadTest } from "../../engine/failure-tests/peak-load-test.ts";
+import { PeakLoadTest, withPeakCpuDemand } from "../../engine/failure-tests/peak-load-test.ts";
 import type { SampledPlacement } from "../../engine/failure-tests/sampled-placements.ts";
 import { restartedElsewhereBy } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { type DesignFailure, designFailures } from "../../warnings/overload/design-failures.ts";
+import { type FailureToSurvive, listFailuresToSurvive } from "../../warnings/overload/design-failures.ts";
 import { hostSetsWithConfinedInstances } from "../../warnings/overload/overload.ts";
-import { clusterIn, indexIn, locationLossesToSurvive, type SizedCluster } from "./design.ts";
+import { type ClusterToSize, clusterIn, clusterIndexIn, locationLossesToSurvive } from "./design.ts";
 import { controlQuorums } from "./machines.ts";
-import type { TriedFailure } from "./sizing.ts";
+import type { FailureTestOutcome } from "./sizing.ts";
 
 /** Returns, for each of `clusters`, the worst outcome of each kind of failure. */
-export function worstFailureOutcomes(original: Model, clusters: readonly SizedCluster[]): TriedFailure[][] {
-  const model = atPeak(original);
+export function worstFailureOutcomes(
+  original: Model,
+  clusters: readonly ClusterToSize[],
+): FailureTestOutcome[][] {
+  const model = withPeakCpuDemand(original);
   const test = new PeakLoadTest(model);
   const placement = test.begin(0);
   return clusters.map((sized) => {
@@ -27,7 +30,7 @@ export function worstFailureOutcomes(original: Model, clusters: readonly SizedCl
 }
 
 /** Returns why the platform would not restart `vm` on another host, or null if it would. */
-function obstacleOf({ instances, groups, clusters }: Model, vm: number): TriedFailure["cause"] {
+function obstacleOf({ instances, groups, clusters }: Model, vm: number): FailureTestOutcome["cause"] {
   const group = groups[instances[vm].group];
   const { hosts, recovery } = clusters[group.cluster];
   if (hosts.length === 1) return "single host";
@@ -43,10 +46,10 @@ function obstacleOf({ instances, groups, clusters }: Model, vm: number): TriedFa
  * - as many controllers at once as the cluster must be able to lose;
  * - each location.
  */
-function failuresOf(model: Model, sized: SizedCluster, placement: SampledPlacement): DesignFailure[] {
+function failuresOf(model: Model, sized: ClusterToSize, placement: SampledPlacement): FailureToSurvive[] {
   const cluster = clusterIn(model, sized);
-  const needed = { instances: new Set(cluster.instances), clusters: [indexIn(model, sized)] };
-  const fullest = designFailures(model, needed, placement, sized.failures).filter(
+  const needed = { instances: new Set(cluster.instances), clusters: [clusterIndexIn(model, sized)] };
+  const fullest = listFailuresToSurvive(model, needed, placement, sized.failures).filter(
     ({ basis }) => basis === "host" || basis === "reserve",
   );
   const exposed = [
@@ -62,7 +65,7 @@ function failuresOf(model: Model, sized: SizedCluster, placement: SampledPlaceme
   return [
     ...fullest,
     ...sets.map(
-      (hosts): DesignFailure => ({
+      (hosts): FailureToSurvive => ({
         basis: "host",
         name: hosts.map((host) => model.hosts[host].name).join(" and "),
         points: hosts.map((index) => ({ kind: "host", index })),
@@ -76,11 +79,11 @@ function failuresOf(model: Model, sized: SizedCluster, placement: SampledPlaceme
 
 function outcomeOf(
   model: Model,
-  sized: SizedCluster,
+  sized: ClusterToSize,
   test: PeakLoadTest,
   placement: SampledPlacement,
-  failure: DesignFailure,
-): TriedFailure {
+  failure: FailureToSurvive,
+): FailureTestOutcome {
   const cluster = clusterIn(model, sized);
   const { hosts, name } = failure;
   const [plane] = test.run(
@@ -94,7 +97,7 @@ function outcomeOf(
     (vm) => available[vm] === 0 || (hosts.has(placement[vm]) && obstacleOf(model, vm)),
   );
   const causes = down.map(
-    (vm): TriedFailure["cause"] =>
+    (vm): FailureTestOutcome["cause"] =>
       obstacleOf(model, vm) ?? (volumeDown[vm] || isStalled ? "storage" : "placement"),
   );
   const [[commonest] = [null]] = grouped(causes, (each) => each).sort(([, a], [, b]) => b.length - a.length);
@@ -111,7 +114,7 @@ function outcomeOf(
 }
 
 /** Names the kind of a failure, such as "rack", "host" or "2 hosts". */
-function kindOf({ domains }: Model, { basis, points }: DesignFailure): string {
+function kindOf({ domains }: Model, { basis, points }: FailureToSurvive): string {
   if (basis === "domain") return domains[points[0].index].level;
   return points.length > 1 ? `${points.length} hosts` : "host";
 }

@@ -10,7 +10,7 @@ import type { HostDesign } from "./design.ts";
 import type { DesignFamily } from "./family.ts";
 import { smallestPassingCount } from "./fewest-steps.ts";
 import type { PlatformMeasurement } from "./measurement.ts";
-import { addHostsKeepingQuorumBalance, type LimitedDesign } from "./minimum.ts";
+import { addHostsKeepingQuorumBalance, type DesignWithLimitingChecks } from "./minimum.ts";
 
 /**
  * Without an SLO, an extra host is added only if it saves both this `share` of today's downtime and this many
@@ -32,10 +32,10 @@ const STEPS_MAX = 64;
  */
 export async function addHostsForAvailability(
   family: DesignFamily,
-  minimum: LimitedDesign,
+  minimum: DesignWithLimitingChecks,
   measurement: PlatformMeasurement,
   today: number,
-): Promise<LimitedDesign> {
+): Promise<DesignWithLimitingChecks> {
   return minimum.design.model.services.some(hasObjective)
     ? toMeetSlos(family, minimum, measurement)
     : whileWorthwhile(family, minimum, measurement, Math.max(WORTH.share * today, WORTH.seconds));
@@ -61,9 +61,9 @@ function larger(family: DesignFamily, design: HostDesign, steps: readonly number
  */
 async function toMeetSlos(
   family: DesignFamily,
-  minimum: LimitedDesign,
+  minimum: DesignWithLimitingChecks,
   measurement: PlatformMeasurement,
-): Promise<LimitedDesign> {
+): Promise<DesignWithLimitingChecks> {
   const excessWith = (steps: readonly number[]): Promise<number> =>
     measurement.excessOf(larger(family, minimum.design, steps));
   let steps = family.clusters.map(() => 0);
@@ -88,10 +88,10 @@ async function toMeetSlos(
 
 async function whileWorthwhile(
   family: DesignFamily,
-  minimum: LimitedDesign,
+  minimum: DesignWithLimitingChecks,
   measurement: PlatformMeasurement,
   least: number,
-): Promise<LimitedDesign> {
+): Promise<DesignWithLimitingChecks> {
   const { clusters } = family;
   const limits = new Map(minimum.limits);
   let { design } = minimum;

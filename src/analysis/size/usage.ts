@@ -1,21 +1,21 @@
 /** What the VMs of a cluster need, and what its hosts offer before and after each failure. */
 
-import { atPeak } from "../../engine/failure-tests/peak-load-test.ts";
+import { withPeakCpuDemand } from "../../engine/failure-tests/peak-load-test.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
-import type { ExportedKind, ExportedTotal } from "../../scenario/schema/exported.ts";
-import { ASSUMED_DISK } from "../../scenario/schema/instances.ts";
+import type { ExportedTotal, ExportedTotalKind } from "../../scenario/schema/exported.ts";
+import { ASSUMED_DISK_BYTES } from "../../scenario/schema/instances.ts";
 import type { StorageSpec } from "../../scenario/schema/storage.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { hostSetsWithConfinedInstances } from "../../warnings/overload/overload.ts";
 import { type DiskNeed, diskNeedOf } from "../../warnings/platform-needs.ts";
 import {
+  type ClusterToSize,
   clusterIn,
   type HostDesign,
-  isGrowth,
+  isGrowthGroup,
   locationLossesToSurvive,
-  type SizedCluster,
   vmHostsOf,
 } from "./design.ts";
 import { type Machine, machinesOf, runsVms } from "./machines.ts";
@@ -45,7 +45,7 @@ export interface ResourceBalance {
 export const UNSIMULATED_VM_KINDS = {
   compute: ["placeholders", "unsized", "reduced"],
   data: ["stopped", "templates", "unsized", "replicas"],
-} as const satisfies Record<string, readonly ExportedKind[]>;
+} as const satisfies Record<string, readonly ExportedTotalKind[]>;
 
 /**
  * Returns the totals of the exported VMs of the given `kinds` that need capacity. Placeholders and replicas
@@ -53,8 +53,8 @@ export const UNSIMULATED_VM_KINDS = {
  */
 export function totalsNeedingCapacity(
   { resolved }: HostDesign,
-  { name, terms }: SizedCluster,
-  kinds: readonly ExportedKind[],
+  { name, terms }: ClusterToSize,
+  kinds: readonly ExportedTotalKind[],
 ): ExportedTotal[] {
   const totals = resolved.scenario.exported?.[name] ?? {};
   const isReserved = terms !== undefined && totals.placeholders?.keep !== false;
@@ -73,7 +73,7 @@ export function groupsOfVms({ groups, instances }: Model, vms: readonly number[]
  * Returns a function that gives the real vCPUs of a VM. The model caps a VM's vCPUs at the cores of the
  * largest host, so for a VM at that cap it returns today's vCPU count instead.
  */
-export function vcpuCounter(model: Model, sized: SizedCluster): (group: InstanceGroup) => number {
+export function vcpuCounter(model: Model, sized: ClusterToSize): (group: InstanceGroup) => number {
   const most = Math.floor(
     Math.max(...new Set(vmHostsOf(model, clusterIn(model, sized)).map((host) => model.hosts[host].cores))),
   );
@@ -81,8 +81,8 @@ export function vcpuCounter(model: Model, sized: SizedCluster): (group: Instance
 }
 
 /** Compares demand with capacity for each resource, each set of confined VMs, and each failure to survive. */
-export function balancesOf(design: HostDesign, sized: SizedCluster): ResourceBalance[] {
-  const model = atPeak(design.model);
+export function resourceBalancesOf(design: HostDesign, sized: ClusterToSize): ResourceBalance[] {
+  const model = withPeakCpuDemand(design.model);
   const { failures } = sized;
   const cluster = clusterIn(model, sized);
   const free = new Map(
@@ -143,7 +143,7 @@ export function balancesOf(design: HostDesign, sized: SizedCluster): ResourceBal
  */
 function needCounter(
   design: HostDesign,
-  sized: SizedCluster,
+  sized: ClusterToSize,
 ): (vms: readonly number[], isWhole: boolean) => Machine["free"] {
   const { model, resolved } = design;
   const isLimited = resolved.scenario.clusters[sized.name].overcommit.memory < Infinity;
@@ -204,13 +204,13 @@ function dataPlaceOf({ stores }: Model, { storage, store }: InstanceGroup): Stor
  * Returns the bytes of VM data on each kind of storage. They include stopped VMs, templates and growth, but
  * not the storage's redundant copies.
  */
-export function dataBytesByStorage(design: HostDesign, sized: SizedCluster): Record<StorageKind, number> {
+export function dataBytesByStorage(design: HostDesign, sized: ClusterToSize): Record<StorageKind, number> {
   const { model, resolved } = design;
   const { growth = 0, keepsArrays = true } = sized.terms ?? {};
   const data = { distributed: 0, local: 0, array: 0 };
   for (const group of groupsOfVms(model, clusterIn(model, sized).instances)) {
     const place = dataPlaceOf(model, group);
-    if (place !== undefined && !isGrowth(sized, group)) data[place] += (1 + growth) * group.disk;
+    if (place !== undefined && !isGrowthGroup(sized, group)) data[place] += (1 + growth) * group.disk;
   }
   const usual = usualPlaceOf(resolved.scenario.clusters[sized.name].storage, data);
   for (const { disk = 0, onArrays = 0, unknownDisks = 0 } of totalsNeedingCapacity(
@@ -220,7 +220,7 @@ export function dataBytesByStorage(design: HostDesign, sized: SizedCluster): Rec
   )) {
     const staying = keepsArrays ? Math.min(disk, onArrays) : 0;
     data.array += (1 + growth) * staying;
-    data[usual] += (1 + growth) * (disk - staying + unknownDisks * ASSUMED_DISK);
+    data[usual] += (1 + growth) * (disk - staying + unknownDisks * ASSUMED_DISK_BYTES);
   }
   return data;
 }
@@ -240,7 +240,7 @@ function usualPlaceOf(storage: StorageSpec, data: Record<StorageKind, number>): 
  */
 export function datastoreNeedOf(
   design: HostDesign,
-  sized: SizedCluster,
+  sized: ClusterToSize,
   failures = sized.failures,
 ): DiskNeed {
   const plan = {

@@ -2,11 +2,11 @@
  * Determines the limit on vCPUs per hardware thread, which is the same on every platform, and the CPU
  * overcommit that allows it.
  */
-import { PRODUCTION } from "../../catalog/production.ts";
-import type { Resolved } from "../../scenario/load/load.ts";
+import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
+import type { ResolvedScenario } from "../../scenario/load/load.ts";
 import { parsePath, pathText, type RawMap } from "../../scenario/paths.ts";
-import type { HostDesign, SizedCluster } from "./design.ts";
-import { balancesOf } from "./usage.ts";
+import type { ClusterToSize, HostDesign } from "./design.ts";
+import { resourceBalancesOf } from "./usage.ts";
 
 /** The default limit on vCPUs per thread. It is Nova's default, which is the lowest of any platform. */
 const USUAL_RATIO = 4;
@@ -15,14 +15,14 @@ const USUAL_RATIO = 4;
  * Returns the default limit on vCPUs per thread: `USUAL_RATIO`, or the ratio that the cluster reaches today
  * after its worst failure if that is higher.
  */
-export function defaultVcpuRatio(today: HostDesign, sized: SizedCluster): number {
-  const ratios = balancesOf(today, sized).map(({ resource, need, left }) =>
+export function defaultVcpuRatio(today: HostDesign, sized: ClusterToSize): number {
+  const ratios = resourceBalancesOf(today, sized).map(({ resource, need, left }) =>
     resource === "threads" && left > 0 ? need / left : 0,
   );
   return Math.max(USUAL_RATIO, ...ratios);
 }
 
-function threadsPerCore({ scenario }: Resolved, { name, today }: SizedCluster): number {
+function threadsPerCore({ scenario }: ResolvedScenario, { name, today }: ClusterToSize): number {
   return Math.min(
     ...Object.keys(today).map(
       (path) => scenario.clusters[name].hosts[parsePath(path)[3]].threadsPerCore ?? 1,
@@ -31,7 +31,7 @@ function threadsPerCore({ scenario }: Resolved, { name, today }: SizedCluster): 
 }
 
 /** Returns the vCPUs per thread that the cluster's `overcommit` allows. */
-export function schedulerRatio(resolved: Resolved, sized: SizedCluster): number {
+export function allowedVcpusPerThread(resolved: ResolvedScenario, sized: ClusterToSize): number {
   return resolved.scenario.clusters[sized.name].overcommit.cpu / threadsPerCore(resolved, sized);
 }
 
@@ -39,11 +39,11 @@ export function schedulerRatio(resolved: Resolved, sized: SizedCluster): number 
  * Returns the patch that sets the cluster's CPU overcommit to the platform's default vCPUs per thread, or to
  * `ratio` rounded up if that is higher.
  */
-export function schedulerPatch(target: Resolved, sized: SizedCluster, ratio: number): RawMap {
+export function cpuOvercommitPatch(target: ResolvedScenario, sized: ClusterToSize, ratio: number): RawMap {
   const { ratio: usual = Infinity } =
-    PRODUCTION[target.scenario.clusters[sized.name].on.name]?.cpuLimit ?? {};
+    PRODUCTION_SETUPS[target.scenario.clusters[sized.name].on.name]?.cpuLimit ?? {};
   const allowed = Math.max(usual, Math.ceil(ratio));
-  if (allowed === schedulerRatio(target, sized)) return {};
+  if (allowed === allowedVcpusPerThread(target, sized)) return {};
   return {
     [pathText(["clusters", sized.name, "overcommit", "cpu"])]:
       allowed < Infinity ? allowed * threadsPerCore(target, sized) : "unlimited",
@@ -54,9 +54,9 @@ export function schedulerPatch(target: Resolved, sized: SizedCluster, ratio: num
  * Returns the platform setting that must be raised above its default to allow the cluster's CPU overcommit,
  * as `setting = value`. Returns null if the default suffices or the overcommit is unlimited.
  */
-export function requiredSetting(resolved: Resolved, sized: SizedCluster): string | null {
-  const limit = PRODUCTION[resolved.scenario.clusters[sized.name].on.name]?.cpuLimit;
-  const ratio = schedulerRatio(resolved, sized);
+export function requiredOvercommitSetting(resolved: ResolvedScenario, sized: ClusterToSize): string | null {
+  const limit = PRODUCTION_SETUPS[resolved.scenario.clusters[sized.name].on.name]?.cpuLimit;
+  const ratio = allowedVcpusPerThread(resolved, sized);
   return limit && ratio > limit.ratio && ratio < Infinity
     ? `${limit.setting} = ${ratio * (limit.unit ?? 1)}`
     : null;

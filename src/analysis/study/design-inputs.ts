@@ -1,6 +1,6 @@
 /** Finds the inputs in which the designs of a study differ. A study is a batch, a comparison or a sweep. */
 import type { ExplainedValue } from "../../scenario/index.ts";
-import { isInternalPath } from "../../scenario/load/fixed-values.ts";
+import { isEngineParameterPath } from "../../scenario/load/fixed-values.ts";
 import { quantityOf } from "../sweep/parameter.ts";
 
 /** An input that differs between designs. */
@@ -22,7 +22,7 @@ export class InputDifferences {
   readonly #written = new Set<string>();
 
   add(values: readonly ExplainedValue[]): void {
-    const inputs = values.filter(({ path }) => !LABELS.test(path) && !isInternalPath(path));
+    const inputs = values.filter(({ path }) => !LABELS.test(path) && !isEngineParameterPath(path));
     const own = new Map(inputs.map(({ path, value }) => [path, value]));
     this.#first ??= own;
     const changes = new Map<string, string | undefined>();

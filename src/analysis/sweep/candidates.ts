@@ -21,7 +21,7 @@ export interface SweepCandidate {
 }
 
 /** A service that the sweep reports on, as it appears in the model of one design point. */
-export interface WatchedService extends ServiceObjectives {
+export interface ReportedService extends ServiceObjectives {
   readonly name: string;
   /** The index of the service in the model of the design point. */
   readonly index: number;
@@ -55,7 +55,10 @@ export function reportedServiceNames(candidates: readonly SweepCandidate[]): str
 }
 
 /** Looks up the index and SLOs of each service in `names` at one design point. */
-export function watchedServices({ services }: SweepCandidate, names: readonly string[]): WatchedService[] {
+export function reportedServicesAt(
+  { services }: SweepCandidate,
+  names: readonly string[],
+): ReportedService[] {
   return names.map((name) => {
     const index = services.findIndex((service) => service.name === name);
     return { ...services[index], index };
@@ -63,6 +66,6 @@ export function watchedServices({ services }: SweepCandidate, names: readonly st
 }
 
 /** Returns whether an SLO is a plain target for long-run availability. */
-export function isLongRun({ measure, budget }: Slo): boolean {
+export function isLongRunAvailabilitySlo({ measure, budget }: Slo): boolean {
   return measure === "downtime" && budget === undefined;
 }

@@ -9,15 +9,15 @@ import { isScriptOnly } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
 import { precisionWarnings } from "../../runner/precision.ts";
 import { storedWarnings } from "../../runner/stored/scenario.ts";
-import { defaultRates, type Resolved } from "../../scenario/index.ts";
+import { defaultRates, type ResolvedScenario } from "../../scenario/index.ts";
 import { importedValues } from "../../scenario/load/imported-values.ts";
 import { importGapWarnings } from "../../warnings/import-gaps.ts";
 import { overrideWarning, suspectOverrides, withoutOverrides } from "../../warnings/override-paths.ts";
 import { singlePointWarnings } from "../../warnings/single-points/single-point-warnings.ts";
-import { callWarnings } from "../../warnings/uncertain-calls.ts";
+import { keyServiceCallWarnings } from "../../warnings/uncertain-calls.ts";
 import { siteCapacity } from "../../warnings/unequal-capacity.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
-import { type StructuralFindings, structuralFindings, warningsOn } from "../../warnings/warnings.ts";
+import { type StructuralFindings, scenarioWarnings, structuralFindings } from "../../warnings/warnings.ts";
 import type { CompiledDesign, Sweep, SweepSetup } from "./outcome.ts";
 import { isRange } from "./parameter.ts";
 import type { SweepPilots } from "./pilots.ts";
@@ -35,7 +35,7 @@ export class DesignChecks {
   readonly #pilots: SweepPilots;
   readonly #layouts = new Map<string, LayoutFindings>();
   /** A cache of each swept scenario with its overrides removed, keyed by the scenario's name. */
-  readonly #unchanged = new Map<string, Resolved | undefined>();
+  readonly #unchanged = new Map<string, ResolvedScenario | undefined>();
 
   constructor(
     sweep: Sweep,
@@ -54,7 +54,7 @@ export class DesignChecks {
     const ifRandom = <T>(found: () => T[]): T[] => (isScriptOnly(model) ? [] : found());
     const warnings = [
       ...this.#overrideWarnings(resolved),
-      ...storedWarnings(resolved, warningsOn(resolved, model, structural), file),
+      ...storedWarnings(resolved, scenarioWarnings(resolved, model, structural), file),
       ...ifRandom(() => [...this.#unseenWarnings(result), ...statistics]),
       ...(this.#pilots.isUnprobed(point, model) ? [toWarning({ code: "unprobed-design", parts: [] })] : []),
       ...this.#precisionWarnings(result),
@@ -63,14 +63,16 @@ export class DesignChecks {
       ...maintenance,
       ...ifRandom(() => defaultRateWarnings(defaultRates(resolved), result.assumedShares ?? [])),
       ...importGapWarnings(resolved, model),
-      ...ifRandom(() => callWarnings(model, downtimesOf(model, result), () => importedValues(resolved))),
+      ...ifRandom(() =>
+        keyServiceCallWarnings(model, downtimesOf(model, result), () => importedValues(resolved)),
+      ),
       ...fixedParameterWarnings(resolved),
     ];
     const omitted = ifRandom(() => omittedCauses(model));
     return { ...result, findings: { warnings, omitted, capacity: siteCapacity(model) } };
   }
 
-  #layoutFindings(key: string, { scenario }: Resolved, model: Model): LayoutFindings {
+  #layoutFindings(key: string, { scenario }: ResolvedScenario, model: Model): LayoutFindings {
     const found = this.#layouts.get(key) ?? {
       structural: structuralFindings(scenario, model),
       singlePoints: singlePointWarnings(model),
@@ -84,8 +86,8 @@ export class DesignChecks {
    * something else deliberately toggles an entry. It gets a warning only if its path looks mistyped or it
    * removes a default.
    */
-  #overrideWarnings(resolved: Resolved): Warning[] {
-    const unchanged = (): Resolved | undefined => {
+  #overrideWarnings(resolved: ResolvedScenario): Warning[] {
+    const unchanged = (): ResolvedScenario | undefined => {
       if (!this.#unchanged.has(resolved.name)) this.#unchanged.set(resolved.name, withoutOverrides(resolved));
       return this.#unchanged.get(resolved.name);
     };
@@ -128,7 +130,7 @@ function downtimesOf({ services }: Model, { causes }: PointResult): number[] {
   return [...downtimes.values()];
 }
 
-function fixedParameterWarnings({ ranges }: Resolved): Warning[] {
+function fixedParameterWarnings({ ranges }: ResolvedScenario): Warning[] {
   const parameters = new Set(ranges.map(({ input }) => input)).size;
   if (parameters === 0) return [];
   return [toWarning({ code: "sweep-fixes-uncertain-parameters", parts: [], figures: { parameters } })];

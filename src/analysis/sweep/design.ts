@@ -3,13 +3,13 @@
  * order.
  */
 import { latinHypercube } from "../../statistics/sensitivity/latin-hypercube.ts";
-import { morrisDesign, morrisRows } from "../../statistics/sensitivity/morris.ts";
-import { sobolDesign, sobolRows } from "../../statistics/sensitivity/sobol.ts";
+import { morrisDesign, morrisPointsPerTrajectory } from "../../statistics/sensitivity/morris.ts";
+import { sobolDesign, sobolPointsPerSample } from "../../statistics/sensitivity/sobol.ts";
 import {
   isRange,
   type Parameter,
+  type ParameterValue,
   rangeEndsOrListedValues,
-  type Value,
   valueAtPosition,
 } from "./parameter.ts";
 
@@ -29,7 +29,7 @@ export type SweepPlan =
 /**
  * The value of each parameter at one design point. An undefined entry leaves the scenario's value unchanged.
  */
-export type DesignPoint = readonly (Value | undefined)[];
+export type DesignPoint = readonly (ParameterValue | undefined)[];
 
 /**
  * The combinations of parameter values that a sweep simulates. A sampling plan may generate the same
@@ -71,9 +71,9 @@ export function sweepPlanRowCount(
     case "latin":
       return plan.size;
     case "morris":
-      return plan.size * morrisRows(parameters.length);
+      return plan.size * morrisPointsPerTrajectory(parameters.length);
     case "sobol":
-      return plan.size * sobolRows(parameters.length);
+      return plan.size * sobolPointsPerSample(parameters.length);
   }
 }
 
@@ -81,7 +81,7 @@ export function sweepPlanRowCount(
  * Generates the design matrix for `plan`. `uniform` must return random numbers in [0, 1). Throws a RangeError
  * if a grid has a continuous range instead of a list of values.
  */
-export function createDesign(
+export function createDesignMatrix(
   plan: SweepPlan,
   parameters: readonly Parameter[],
   uniform: () => number,

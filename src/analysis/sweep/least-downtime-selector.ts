@@ -7,14 +7,14 @@ import { BestSelection } from "../../statistics/best-selection.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import type { ObservationRequest } from "../../statistics/selection.ts";
 import { YEAR } from "../../text/units.ts";
-import { watchedServices } from "./candidates.ts";
+import { reportedServicesAt } from "./candidates.ts";
 import {
+  DEFAULT_INDIFFERENCE_SHARE,
   type SelectionStatus,
   type Selector,
   type SelectorInput,
   type SelectorOptions,
   type SweepChoice,
-  TOLERANCE_SHARE,
 } from "./selector.ts";
 import { SloSearch } from "./slo-search.ts";
 
@@ -57,7 +57,7 @@ export class LeastDowntimeSelector implements Selector {
   #wanted: readonly ObservationRequest[] = [];
 
   constructor(input: SelectorInput, options: SelectorOptions) {
-    const byPoint = input.candidates.map((candidate) => watchedServices(candidate, input.services));
+    const byPoint = input.candidates.map((candidate) => reportedServicesAt(candidate, input.services));
     const wanted = input.services.findIndex((_, service) =>
       byPoint.some((each) => hasObjective(each[service])),
     );
@@ -66,7 +66,7 @@ export class LeastDowntimeSelector implements Selector {
     this.#service = Math.max(0, wanted);
     const stated = byPoint.map((each) => each[this.#service].objective).filter((objective) => objective < 1);
     const allowed = 1 - Math.max(...stated);
-    this.#minIndifference = stated.length > 0 ? TOLERANCE_SHARE * allowed * YEAR : INDIFFERENCE;
+    this.#minIndifference = stated.length > 0 ? DEFAULT_INDIFFERENCE_SHARE * allowed * YEAR : INDIFFERENCE;
     this.#error = (1 - options.confidence) / (wanted < 0 ? 1 : 2);
     this.#pilotSize = Math.min(PILOT, options.maximum);
     this.#remaining = input.eligible;
@@ -128,7 +128,7 @@ export class LeastDowntimeSelector implements Selector {
       (point) => momentsOf(this.#downtimes(point).subarray(0, this.#pilotSize)).mean,
     );
     this.#indifference =
-      indifference ?? Math.max(this.#minIndifference, TOLERANCE_SHARE * Math.min(...means));
+      indifference ?? Math.max(this.#minIndifference, DEFAULT_INDIFFERENCE_SHARE * Math.min(...means));
     this.#received.clear();
     this.#ranking = new BestSelection({
       designs: this.#remaining.length,

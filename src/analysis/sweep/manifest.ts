@@ -4,10 +4,14 @@
  */
 
 import { z } from "zod";
-import { manifestHead, RUN, SCENARIO } from "../../metrics/estimates/manifest.ts";
+import {
+  MANIFEST_SCENARIO_SCHEMA,
+  manifestHead,
+  RUN_MANIFEST_SCHEMA,
+} from "../../metrics/estimates/manifest.ts";
 import { manifestScenarioOf } from "../../runner/stored/scenario.ts";
 import { parsePath } from "../../scenario/paths.ts";
-import { PROVENANCE } from "../../storage/provenance.ts";
+import { PROVENANCE_SCHEMA } from "../../storage/provenance.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { overloadText, REASONS_TO_SURVIVE } from "../../warnings/wording/overload-catalog.ts";
 import { overridesOfPoint } from "./design.ts";
@@ -15,7 +19,7 @@ import { namesOfParameters } from "./names.ts";
 import type { SweepOutcome } from "./outcome.ts";
 import { isRange, type Parameter } from "./parameter.ts";
 import { scenarioIndexOf } from "./scenarios.ts";
-import { GOALS, SELECTION_STATUSES, type SweepChoice } from "./selector.ts";
+import { SELECTION_GOALS, SELECTION_STATUSES, type SweepChoice } from "./selector.ts";
 import { type Tie, tieOf } from "./ties.ts";
 import { type CheckedDesign, designWarnings, omittedServiceWarnings, sweepWarnings } from "./warnings.ts";
 
@@ -36,7 +40,7 @@ const PARAMETER = z.union([
 ]);
 
 const SELECTION = z.object({
-  goal: z.enum(GOALS),
+  goal: z.enum(SELECTION_GOALS),
   services: z.array(z.string()).min(1).readonly(),
   /**
    * The indifference zone of each service: the largest difference in downtime that counts as a tie, in
@@ -83,12 +87,12 @@ const OVERLOADED = z.object({
  * The schema of a sweep's run.json. It must accept the files of every release, so a new field must be
  * optional.
  */
-export const SWEEP_MANIFEST = PROVENANCE.extend({
+export const SWEEP_MANIFEST = PROVENANCE_SCHEMA.extend({
   version: z.number(),
   command: z.literal("sweep"),
-  scenario: SCENARIO,
+  scenario: MANIFEST_SCENARIO_SCHEMA,
   /** All swept scenarios, if there are several. `scenario` is the first of them. */
-  scenarios: z.array(SCENARIO).optional(),
+  scenarios: z.array(MANIFEST_SCENARIO_SCHEMA).optional(),
   parameters: z.array(PARAMETER),
   design: z.object({
     kind: z.enum(["grid", "table", "one-at-a-time", "latin", "morris", "sobol"]),
@@ -133,7 +137,7 @@ export const SWEEP_MANIFEST = PROVENANCE.extend({
     .array(z.object({ service: z.string(), causes: z.array(z.string()), designs: z.array(z.int()) }))
     .optional(),
   /** All warnings, the most important first. Releases before 0.3.0 did not store them. */
-  diagnostics: RUN.shape.diagnostics.optional(),
+  diagnostics: RUN_MANIFEST_SCHEMA.shape.diagnostics.optional(),
   tables: z.record(z.string(), z.int()),
   timing: z.object({
     workers: z.number(),

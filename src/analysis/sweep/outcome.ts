@@ -1,11 +1,11 @@
 /** Defines the types for a sweep, its options and its outcome. */
 
 import type { Model } from "../../model/model.ts";
-import type { Method } from "../../runner/method.ts";
+import type { SamplingMethod } from "../../runner/method.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 import type { PrecisionGoal } from "../../runner/precision.ts";
 import type { RunScenario } from "../../runner/stored/scenario.ts";
-import type { Resolved } from "../../scenario/index.ts";
+import type { ResolvedScenario } from "../../scenario/index.ts";
 import type { DesignOverload } from "../../warnings/overload/overload.ts";
 import type { VaryingInput } from "../study/design-inputs.ts";
 import type { SweepCandidate } from "./candidates.ts";
@@ -17,7 +17,7 @@ import type { SimulatedPoint } from "./tables.ts";
 
 /** One design of a sweep. Its model has the median of each uncertain parameter. */
 export interface CompiledDesign {
-  readonly resolved: Resolved;
+  readonly resolved: ResolvedScenario;
   readonly model: Model;
   /** The name of the scenario's file, without its folder. */
   readonly file: string;
@@ -54,7 +54,7 @@ export interface Sweep {
 export interface SweepSetup {
   readonly seed: string;
   /** The sampling method: importance sampling (the default) or plain Monte Carlo. */
-  readonly method?: Method;
+  readonly method?: SamplingMethod;
   /**
    * The number of replications per design point. If the `select` option is set, this is the maximum per
    * design point.

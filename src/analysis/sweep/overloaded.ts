@@ -2,7 +2,7 @@
 import { setImmediate } from "node:timers/promises";
 import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import { type DesignOverload, overloadOf } from "../../warnings/overload/overload.ts";
-import { reportedServiceNames, watchedServices } from "./candidates.ts";
+import { reportedServiceNames, reportedServicesAt } from "./candidates.ts";
 import type { OverloadedPoints, Sweep } from "./outcome.ts";
 import type { PointResult } from "./point-record.ts";
 
@@ -41,7 +41,7 @@ async function check(
     // Yield to the event loop, so that Ctrl-C is noticed.
     await setImmediate();
     if (signal?.aborted) break;
-    const services = watchedServices(candidates[point], names).map(({ index }) => index);
+    const services = reportedServicesAt(candidates[point], names).map(({ index }) => index);
     const overload = overloadOf(designOf(point).model, services);
     if (overload !== undefined) overloaded.set(point, overload);
     else if (extent === "until one passes") break;

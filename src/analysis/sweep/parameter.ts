@@ -13,7 +13,7 @@ export type RawValue =
   | { readonly [key: string]: RawValue };
 
 /** One value of a sweep parameter. */
-export interface Value {
+export interface ParameterValue {
   /** The value as the user writes it. */
   readonly text: string;
   /**
@@ -52,7 +52,7 @@ export interface Parameter {
   readonly name: string;
   /** The scenario paths that the parameter sets together. */
   readonly paths: readonly string[];
-  readonly values: readonly Value[] | ParameterRange;
+  readonly values: readonly ParameterValue[] | ParameterRange;
 }
 
 const SI_UNITS: Readonly<Record<Dimension, string>> = {
@@ -96,14 +96,14 @@ export function isRange(values: Parameter["values"]): values is ParameterRange {
  * Maps `position` in [0, 1] to a value of a sweep parameter. If the parameter has a list of values, each gets
  * an equal share of the interval.
  */
-export function valueAtPosition({ paths, values }: Parameter, position: number): Value {
+export function valueAtPosition({ paths, values }: Parameter, position: number): ParameterValue {
   return isRange(values)
     ? rangeValue(values, position, paths.length)
     : values[binAt(position, values.length)];
 }
 
 /** Returns the two endpoints of a range parameter, or all values of a list parameter. */
-export function rangeEndsOrListedValues({ paths, values }: Parameter): readonly Value[] {
+export function rangeEndsOrListedValues({ paths, values }: Parameter): readonly ParameterValue[] {
   return isRange(values) ? [0, 1].map((end) => rangeValue(values, end, paths.length)) : values;
 }
 
@@ -116,7 +116,7 @@ function binAt(position: number, count: number): number {
  * Returns the value at `position` in `range`, repeated `paths` times: once for each scenario path that the
  * sweep parameter sets.
  */
-function rangeValue(range: ParameterRange, position: number, paths: number): Value {
+function rangeValue(range: ParameterRange, position: number, paths: number): ParameterValue {
   const number = numberInRange(range, position);
   const raw = range.unit === "" ? number : `${number}${range.unit}`;
   return { text: String(raw), raw: new Array<RawValue>(paths).fill(raw), quantity: quantityOf(raw) };

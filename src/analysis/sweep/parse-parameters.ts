@@ -7,11 +7,11 @@ import {
   canonicalValueKey,
   type Parameter,
   type ParameterRange,
+  type ParameterValue,
   type Quantity,
   quantityOf,
   type RawValue,
   rangeEndsOrListedValues,
-  type Value,
 } from "./parameter.ts";
 
 /** The top-level scenario keys that a sweep cannot vary, each with the advice for the error message. */
@@ -131,7 +131,7 @@ export function parsePathText(text: string, refused = NOT_TO_SET): string {
   return pathText(path);
 }
 
-function parseValues(name: string, pathCount: number, text: string): Value[] | ParameterRange {
+function parseValues(name: string, pathCount: number, text: string): ParameterValue[] | ParameterRange {
   const parts = splitAtTopLevel(text, ",").map((part) => part.trim());
   const range = /^([^"'[{].*?)\.\.(.+)$/.exec(parts[0]);
   if (range !== null) {
@@ -156,7 +156,7 @@ function parseValues(name: string, pathCount: number, text: string): Value[] | P
  * Parses one value of a sweep parameter that sets `pathCount` scenario paths: a single YAML value for all
  * paths, or one per path, joined by `+`.
  */
-export function parseValue(name: string, pathCount: number, text: string): Value {
+export function parseValue(name: string, pathCount: number, text: string): ParameterValue {
   const parts = pathCount === 1 ? [text] : splitAtTopLevel(text, "+").map((part) => part.trim());
   if (parts.length !== 1 && parts.length !== pathCount)
     throw new UsageError(

@@ -9,14 +9,14 @@ import { findingsFromSimilarModels, lastingFindingsOf } from "../../engine/rare-
 import { isMemoryless } from "../../engine/rare-events/memoryless.ts";
 import { sourceClasses } from "../../engine/rare-events/source-classes.ts";
 import type { Model } from "../../model/model.ts";
-import type { Job } from "../../runner/checkpoints/job.ts";
+import type { ResumableJob } from "../../runner/checkpoints/job.ts";
 import { type PilotChoice, pilotChoiceOf } from "../../runner/checkpoints/pilot-store.ts";
 import { chooseSampling } from "../../runner/method.ts";
 import { withBranches } from "../../runner/pool/branches.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { Sweep, SweepSetup } from "./outcome.ts";
-import { recordedRows } from "./point-record.ts";
+import { checkpointedTablesOf } from "./point-record.ts";
 import { POINTS_PER_POOL, type SweepPools } from "./pools.ts";
 import { timeReplication } from "./speed.ts";
 
@@ -60,7 +60,7 @@ function evenlySpaced(points: readonly number[], most: number): number[] {
 
 /** Runs the pilots for a selection of the designs in `points`, unless `job` has already saved the results. */
 export async function runPilots(
-  job: Job,
+  job: ResumableJob,
   sweep: Sweep,
   pools: SweepPools,
   points: readonly number[],
@@ -196,10 +196,10 @@ export class SweepPilots {
   }
 
   /** Wraps the `runner` of a design, so that it follows its plan and uses the checkpoints of `job`. */
-  runnerOf(job: Job, runner: ReplicationRunner, model: Model, point: number): ReplicationRunner {
+  runnerOf(job: ResumableJob, runner: ReplicationRunner, model: Model, point: number): ReplicationRunner {
     const plan = this.planOf(point, model);
     const sampling = plan === undefined ? runner : withBranches(runner, plan);
-    return job.withCheckpoints(sampling, { number: point, model, ...recordedRows(model) });
+    return job.withCheckpoints(sampling, { number: point, model, ...checkpointedTablesOf(model) });
   }
 
   #ofStructure(point: number): PilotChoice[] {

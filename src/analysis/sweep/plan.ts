@@ -1,21 +1,21 @@
 /** Plans a sweep, building and validating every design point before the first replication runs. */
 
-import { POINTS_MAX } from "../../runner/checkpoints/limits.ts";
-import { runScenario } from "../../runner/stored/scenario.ts";
+import { SWEEP_DESIGNS_MAX } from "../../runner/checkpoints/limits.ts";
+import { describeScenarioForRun } from "../../runner/stored/scenario.ts";
 import { compile, compileAtMedians } from "../../scenario/compile/compile.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { UsageError } from "../../usage-error.ts";
 import { reportedServiceNames } from "./candidates.ts";
-import { createDesign, type DesignPoint, type SweepPlan, sweepPlanRowCount } from "./design.ts";
+import { createDesignMatrix, type DesignPoint, type SweepPlan, sweepPlanRowCount } from "./design.ts";
 import type { Sweep } from "./outcome.ts";
 import { isRange, type Parameter } from "./parameter.ts";
 import {
   baselineValuesOf,
-  checkCandidates,
-  checkObjectives,
+  checkNonzeroErrorBudgets,
   checkPaths,
-  checkPoints,
-  scenariosOf,
+  checkPointsComparable,
+  compileAndCheckPoints,
+  scenarioReaderOf,
   withoutBaselineValues,
 } from "./points.ts";
 import { sweepRandom } from "./random.ts";
@@ -55,13 +55,13 @@ export function planSweep(scenarios: readonly SweptScenario[], asked: SweepReque
       ? withoutBaselineValues(request.parameters, baselines[0])
       : request.parameters;
   checkSize(request, parameters);
-  const design = createDesign(plan, parameters, sweepRandom(request.seed, "design"), request.points);
-  const scenarioOf = scenariosOf(bases, parameters, design);
-  const { candidates, structures, inputs } = checkPoints(parameters, design, scenarioOf);
-  checkCandidates(candidates, reportedServiceNames(candidates));
-  if (selects) checkObjectives(candidates);
+  const design = createDesignMatrix(plan, parameters, sweepRandom(request.seed, "design"), request.points);
+  const scenarioOf = scenarioReaderOf(bases, parameters, design);
+  const { candidates, structures, inputs } = compileAndCheckPoints(parameters, design, scenarioOf);
+  checkPointsComparable(candidates, reportedServiceNames(candidates));
+  if (selects) checkNonzeroErrorBudgets(candidates);
   const [{ horizon, warmUp }] = models;
-  const stored = scenarios.map(({ resolved, file }, i) => runScenario(resolved, models[i], file));
+  const stored = scenarios.map(({ resolved, file }, i) => describeScenarioForRun(resolved, models[i], file));
   return {
     scenarios: stored,
     set: request.set,
@@ -103,7 +103,7 @@ function checkSize({ plan, selects, points }: SweepRequest, parameters: readonly
     );
   }
   const rows = sweepPlanRowCount(plan, parameters, points);
-  const limit = selects ? SELECTED_FROM_MAX : POINTS_MAX;
+  const limit = selects ? SELECTED_FROM_MAX : SWEEP_DESIGNS_MAX;
   if (rows > limit) {
     const advice =
       plan.kind === "grid" ? "list fewer values, or sample them with --latin" : "use fewer samples or values";

@@ -1,7 +1,7 @@
 /** Accumulates the replications of one design point of a sweep and reduces them to estimates. */
 
 import type { ReplicationBatch } from "../../../workers/task.ts";
-import { AssumedDowntime } from "../../metrics/accumulators/assumed-downtime.ts";
+import { DowntimeByAssumption } from "../../metrics/accumulators/assumed-downtime.ts";
 import { AttributedDowntime, addAttributedDowntime } from "../../metrics/accumulators/attributed-downtime.ts";
 import { NumberList } from "../../metrics/accumulators/number-list.ts";
 import type { RecoverySavings } from "../../metrics/accumulators/recovery-savings.ts";
@@ -28,8 +28,8 @@ import {
 import { type AssumedShares, smallSampleWarnings } from "../../metrics/estimates/warnings.ts";
 import type { OmittedCauses } from "../../model/causes/omitted-causes.ts";
 import type { Model } from "../../model/model.ts";
-import type { Design } from "../../runner/checkpoints/checkpoint-store.ts";
-import { designOf } from "../../runner/run-tables.ts";
+import type { CheckpointedDesign } from "../../runner/checkpoints/checkpoint-store.ts";
+import { designWithResultTables } from "../../runner/run-tables.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import type { GroupMeans } from "../../statistics/sensitivity/noisy-output.ts";
 import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
@@ -40,7 +40,7 @@ import { ACTIVITY, CHAINS, INCIDENTS, OUTAGES, REPLICATIONS, UNFORCED } from "..
 import { YEAR } from "../../text/units.ts";
 import type { SiteCapacity } from "../../warnings/unequal-capacity.ts";
 import type { Warning } from "../../warnings/warning.ts";
-import { isLongRun, type WatchedService } from "./candidates.ts";
+import { isLongRunAvailabilitySlo, type ReportedService } from "./candidates.ts";
 import type { PointObservations } from "./selector.ts";
 
 /** The estimates for a design point, from the replications that were simulated. */
@@ -115,32 +115,32 @@ export const REPLICATION_GROUPS = 30;
 const OUTAGES_MAX = 20_000;
 
 /** Returns which tables and rows a `PointRecord` reads. The checkpoints of its design must store them. */
-export function recordedRows(model: Model): Pick<Design, "tables" | "thinned"> {
+export function checkpointedTablesOf(model: Model): Pick<CheckpointedDesign, "tables" | "thinned"> {
   const tables = [...serviceTablesOf(model), UNFORCED, ACTIVITY];
   if (model.assumptions === undefined && model.assumedRecoveries === undefined) return { tables };
-  return { tables: [...tables, CHAINS, INCIDENTS], thinned: designOf(model, 0, false).thinned };
+  return { tables: [...tables, CHAINS, INCIDENTS], thinned: designWithResultTables(model, 0, false).thinned };
 }
 
 /** Accumulates the replications of one design point, and computes its estimates and warnings from them. */
 export class PointRecord implements PointObservations {
-  readonly #watched: readonly WatchedService[];
+  readonly #watched: readonly ReportedService[];
   readonly #model: ModelSummary;
   readonly #records: ServiceAccumulators;
   readonly #attributed: readonly AttributedDowntime[];
   readonly #savings: RecoverySavings | undefined;
-  readonly #assumed: AssumedDowntime | undefined;
+  readonly #assumed: DowntimeByAssumption | undefined;
   readonly #activity = Object.fromEntries(
     MAINTENANCE_COLUMNS.map((name) => [name, new NumberList()]),
   ) as Record<MaintenanceColumn, NumberList>;
   #replications = 0;
   #events = 0;
 
-  constructor(watched: readonly WatchedService[], model: ModelSummary) {
+  constructor(watched: readonly ReportedService[], model: ModelSummary) {
     this.#watched = watched;
     this.#model = model;
     this.#attributed = model.services.map(() => new AttributedDowntime());
     this.#savings = model.createSavings?.();
-    this.#assumed = model.assumptions && new AssumedDowntime(model.assumptions);
+    this.#assumed = model.assumptions && new DowntimeByAssumption(model.assumptions);
     const numbers = watched.map(({ index }) => index);
     const needsOutages = watched.some(({ yearly, budgets }) => yearly !== undefined || budgets !== undefined);
     this.#records = new ServiceAccumulators(model, numbers, needsOutages ? undefined : OUTAGES_MAX);
@@ -190,7 +190,7 @@ export class PointRecord implements PointObservations {
       const slos = slosOf(service);
       // Long-run availability targets need only the unavailability. Other kinds of SLO need the full
       // estimates, which are costly.
-      if (slos.every(isLongRun))
+      if (slos.every(isLongRunAvailabilitySlo))
         return slos.some(({ limit }) => shares[i].lower <= limit && limit < shares[i].upper);
       const { thresholds } = estimateService(service, this.#records.of(service.index), shares[i], confidence);
       return thresholds.some(({ verdict }) => verdict === "undecided");

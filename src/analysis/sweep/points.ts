@@ -1,22 +1,22 @@
 /** Builds and validates the models for the design points of a sweep. */
 
 import { slosOf } from "../../metrics/definitions/service/thresholds.ts";
-import { compileAtChosenValues, type Resolved, ScenarioError } from "../../scenario/index.ts";
+import { compileAtChosenValues, type ResolvedScenario, ScenarioError } from "../../scenario/index.ts";
 import { readReferencedText } from "../../scenario/load/files.ts";
 import { readWithOverrides } from "../../scenario/load/load.ts";
 import { parsePath, pathText, valueAt } from "../../scenario/paths.ts";
-import { suggestion } from "../../text/nearest.ts";
+import { spellingSuggestionText } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 import { InputDifferences, type VaryingInput } from "../study/design-inputs.ts";
-import { candidateOf, isLongRun, type SweepCandidate } from "./candidates.ts";
+import { candidateOf, isLongRunAvailabilitySlo, type SweepCandidate } from "./candidates.ts";
 import { type DesignMatrix, overridesOfPoint, pointText } from "./design.ts";
 import {
   canonicalValueKey,
   isRange,
   type Parameter,
+  type ParameterValue,
   quantityOf,
   type RawValue,
-  type Value,
 } from "./parameter.ts";
 import { rawText } from "./parse-parameters.ts";
 import { isScenarioParameter, scenarioIndexOf } from "./scenarios.ts";
@@ -34,7 +34,7 @@ const MESSAGES_MAX = 5;
  */
 export function checkPaths(
   parameters: readonly Parameter[],
-  { raw, name }: Resolved,
+  { raw, name }: ResolvedScenario,
   isNamed: boolean,
 ): void {
   for (const text of parameters.flatMap(({ paths }) => paths)) {
@@ -51,7 +51,7 @@ export function checkPaths(
       const isCluster = path[0] === "clusters" && depth === 3;
       const names = Object.keys(parent).filter((key) => !(isCluster && key === "policies"));
       throw new UsageError(
-        `--set ${text}: ${at} has no key ${JSON.stringify(path[depth - 1])}; ${suggestion(path[depth - 1], names)}`,
+        `--set ${text}: ${at} has no key ${JSON.stringify(path[depth - 1])}; ${spellingSuggestionText(path[depth - 1], names)}`,
       );
     }
   }
@@ -63,8 +63,8 @@ export function checkPaths(
  */
 export function baselineValuesOf(
   parameters: readonly Parameter[],
-  { name, raw, written }: Resolved,
-): (Value | undefined)[] {
+  { name, raw, written }: ResolvedScenario,
+): (ParameterValue | undefined)[] {
   return parameters.map((parameter) => {
     if (isScenarioParameter(parameter)) return { text: name, raw: [name] };
     const path = parsePath(parameter.name);
@@ -81,7 +81,7 @@ export function baselineValuesOf(
  */
 export function withoutBaselineValues(
   parameters: readonly Parameter[],
-  baselineValues: readonly (Value | undefined)[],
+  baselineValues: readonly (ParameterValue | undefined)[],
 ): Parameter[] {
   return parameters.map((parameter, i) => {
     const { name, values } = parameter;
@@ -100,11 +100,11 @@ export function withoutBaselineValues(
  * Returns a function that reads the scenario of a design point. Scenarios are not cached, because together
  * they may not fit in memory.
  */
-export function scenariosOf(
-  bases: readonly Resolved[],
+export function scenarioReaderOf(
+  bases: readonly ResolvedScenario[],
   parameters: readonly Parameter[],
   { points }: DesignMatrix,
-): (point: number) => Resolved {
+): (point: number) => ResolvedScenario {
   const names = bases.map(({ name }) => name);
   return (point) => {
     const { asWritten, overrides } = bases[scenarioIndexOf(names, points[point])];
@@ -117,10 +117,10 @@ export function scenariosOf(
  * Compiles every design point once, and returns their summaries and the inputs in which they differ. If any
  * are invalid, throws a single UsageError with their parameter values and problems.
  */
-export function checkPoints(
+export function compileAndCheckPoints(
   parameters: readonly Parameter[],
   { points }: DesignMatrix,
-  scenarioOf: (point: number) => Resolved,
+  scenarioOf: (point: number) => ResolvedScenario,
 ): { candidates: SweepCandidate[]; structures: string[]; inputs: VaryingInput[] } {
   const varied = new InputDifferences();
   const messages = new Map<string, number[]>();
@@ -154,7 +154,10 @@ export function checkPoints(
  * Throws a UsageError unless the design points are comparable: they must have a service in common, and their
  * costs must use the same currency and period.
  */
-export function checkCandidates(candidates: readonly SweepCandidate[], services: readonly string[]): void {
+export function checkPointsComparable(
+  candidates: readonly SweepCandidate[],
+  services: readonly string[],
+): void {
   if (services.length === 0)
     throw new UsageError(
       "the designs have no service in common to compare; keep at least one service in every design",
@@ -174,13 +177,13 @@ export function checkCandidates(candidates: readonly SweepCandidate[], services:
  * Throws a UsageError for an SLO whose error budget is zero, because no number of replications can confirm
  * such an SLO.
  */
-export function checkObjectives(candidates: readonly SweepCandidate[]): void {
+export function checkNonzeroErrorBudgets(candidates: readonly SweepCandidate[]): void {
   for (const service of candidates.flatMap(({ services }) => services)) {
     const absolute = slosOf(service).find(({ limit }) => limit === 0);
     if (absolute === undefined) continue;
     const name = JSON.stringify(service.name);
     throw new UsageError(
-      isLongRun(absolute)
+      isLongRunAvailabilitySlo(absolute)
         ? `--select: the SLO of ${name} is 100%, which no simulation can confirm; set a lower objective, such as 99.999%`
         : `--select: the SLO of ${name} (${absolute.words}) allows no exception, which no simulation can confirm; give it a small budget`,
     );

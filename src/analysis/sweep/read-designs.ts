@@ -3,9 +3,9 @@
  * row.
  */
 
-import { POINTS_MAX } from "../../runner/checkpoints/limits.ts";
+import { SWEEP_DESIGNS_MAX } from "../../runner/checkpoints/limits.ts";
 import { asMap, parsePath, pathText } from "../../scenario/paths.ts";
-import { type Csv, type CsvRow, parseCsv, positionIn } from "../../text/csv.ts";
+import { type Csv, type CsvRow, lineAndColumnAt, parseCsv } from "../../text/csv.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { UsageError } from "../../usage-error.ts";
@@ -20,7 +20,7 @@ import { parsePathText, parseValue } from "./parse-parameters.ts";
  */
 const DECIMAL_COMMA = /^[+-]?(\d[\w.%]*\.\.)?\d[\d.]*,\d/;
 
-export interface DesignTable {
+export interface ParsedDesignsFile {
   readonly parameters: readonly Parameter[];
   readonly points: readonly DesignPoint[];
   /** A warning that rows without values were skipped, in case the user meant such a row as the baseline. */
@@ -31,9 +31,9 @@ export interface DesignTable {
  * Reads the table of `--designs`. An empty cell keeps the scenario's value from `raw`. Title lines and empty
  * rows and columns are skipped. Throws a UsageError with the position of the first problem.
  */
-export function readDesigns(text: string, file: string, raw: unknown): DesignTable {
+export function readDesigns(text: string, file: string, raw: unknown): ParsedDesignsFile {
   const refusal = (offset: number, message: string): Error => {
-    const { line, column } = positionIn(text, offset);
+    const { line, column } = lineAndColumnAt(text, offset);
     return new UsageError(`${file}:${line}:${column} ${message}`);
   };
   const at = <T>(offset: number, parse: () => T): T => {
@@ -44,8 +44,8 @@ export function readDesigns(text: string, file: string, raw: unknown): DesignTab
     }
   };
   const limit = {
-    rows: POINTS_MAX,
-    message: `the table has more than ${formatCount(POINTS_MAX)} designs; split it`,
+    rows: SWEEP_DESIGNS_MAX,
+    message: `the table has more than ${formatCount(SWEEP_DESIGNS_MAX)} designs; split it`,
   };
   const sections = Object.keys(asMap(raw)).map((key) => `${key.toLowerCase()}.`);
   const isPath = (cell: string): boolean =>

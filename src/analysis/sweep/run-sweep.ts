@@ -1,15 +1,15 @@
 /** Implements `quorate sweep`: simulates many design points with common random numbers. */
 
 import { summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
-import { Job, type Shard, shardRange } from "../../runner/checkpoints/job.ts";
-import { type Request, requestHead } from "../../runner/checkpoints/request.ts";
+import { ResumableJob, type Shard, shardRange } from "../../runner/checkpoints/job.ts";
+import { leadingRequestFields, type StoredRequest } from "../../runner/checkpoints/request.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
 import { prescanIfPlain } from "../../runner/pool/replication-pool.ts";
 import { DEFAULT_REPLICATION_COUNT } from "../../runner/precision.ts";
 import { writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
 import { YEAR } from "../../text/units.ts";
 import { type DesignWork, simulateDesigns } from "../designs/simulate.ts";
-import { reportedServiceNames, type WatchedService, watchedServices } from "./candidates.ts";
+import { type ReportedService, reportedServiceNames, reportedServicesAt } from "./candidates.ts";
 import { DesignChecks } from "./design-checks.ts";
 import { sweepManifest } from "./manifest.ts";
 import {
@@ -27,7 +27,7 @@ import { sweepRandom } from "./random.ts";
 import { createSelector } from "./selection.ts";
 import type { SelectorInput, SweepChoice } from "./selector.ts";
 import { type Sensitivity, sensitivityOf } from "./sensitivity.ts";
-import { type PointRunner, simulatePoints, simulateShard } from "./simulate-points.ts";
+import { type PointRunnerWrapper, simulatePoints, simulateShard } from "./simulate-points.ts";
 import { stageRuleOf } from "./stages.ts";
 import { scenarioFolders, writeScenarios, writeTables } from "./store.ts";
 import type { SimulatedPoint } from "./tables.ts";
@@ -61,7 +61,7 @@ export async function runSweep(sweep: Sweep, requested: RequestedOptions): Promi
     const sampling = await tuneSampling(job, sweep, pools, requested, eligible);
     const { options } = sampling;
     const services = reportedServiceNames(sweep.candidates);
-    const watched = sweep.candidates.map((candidate) => watchedServices(candidate, services));
+    const watched = sweep.candidates.map((candidate) => reportedServicesAt(candidate, services));
     const { results, choice } =
       options.select === undefined
         ? { results: await simulateAll(watched, sweep, sampling, job.earlierOfDesigns), choice: undefined }
@@ -143,14 +143,17 @@ export async function sweepShard(
   }
 }
 
-function openJob(sweep: Sweep, requested: RequestedOptions): Promise<Job> {
-  return Job.open(requestOf(sweep, requested), { ...requested, variants: scenarioFolders(sweep.scenarios) });
+function openJob(sweep: Sweep, requested: RequestedOptions): Promise<ResumableJob> {
+  return ResumableJob.open(requestOf(sweep, requested), {
+    ...requested,
+    variants: scenarioFolders(sweep.scenarios),
+  });
 }
 
-function requestOf(sweep: Sweep, requested: RequestedOptions): Request {
+function requestOf(sweep: Sweep, requested: RequestedOptions): StoredRequest {
   const { version, seed, method = "forced", confidence, replications, precision, select } = requested;
   return {
-    ...requestHead(version, "sweep", sweep.scenarios),
+    ...leadingRequestFields(version, "sweep", sweep.scenarios),
     sweep: { set: sweep.set, table: sweep.table, plan: sweep.design.plan, select },
     seed,
     method,
@@ -163,7 +166,7 @@ function requestOf(sweep: Sweep, requested: RequestedOptions): Request {
 interface SweepSampling {
   readonly pilots: SweepPilots;
   readonly pools: SweepPools;
-  readonly runnerOf: PointRunner;
+  readonly runnerOf: PointRunnerWrapper;
   readonly options: SweepSetup;
 }
 
@@ -172,7 +175,7 @@ interface SweepSampling {
  * replications that suits it.
  */
 async function tuneSampling(
-  job: Job,
+  job: ResumableJob,
   sweep: Sweep,
   pools: SweepPools,
   requested: RequestedOptions,
@@ -203,7 +206,7 @@ async function tuneSampling(
  * fewer replications than it has in the `earlier` result that is being resumed.
  */
 function simulateAll(
-  watched: readonly (readonly WatchedService[])[],
+  watched: readonly (readonly ReportedService[])[],
   sweep: Sweep,
   { pilots, pools, runnerOf, options }: SweepSampling,
   earlier: readonly number[],
@@ -244,7 +247,7 @@ function progressReporter(total: () => number, { onProgress }: SweepSetup): (don
  * decision.
  */
 async function simulateToSelect(
-  watched: readonly (readonly WatchedService[])[],
+  watched: readonly (readonly ReportedService[])[],
   designs: readonly PooledDesign[],
   input: Pick<SelectorInput, "services" | "eligible">,
   sweep: Sweep,

@@ -6,7 +6,7 @@ import type { SweepPlan } from "./design.ts";
  * The options of `sweep` that determine which design points are simulated, and how many replications they
  * get.
  */
-export interface SamplingChoice {
+export interface SweepSamplingOptions {
   readonly latin?: number;
   readonly morris?: number;
   readonly sobol?: number;
@@ -18,7 +18,7 @@ export interface SamplingChoice {
 }
 
 /** Returns the plan that the options select. Throws a UsageError if they conflict. */
-export function sweepPlanFromOptions(options: SamplingChoice, hasTable: boolean): SweepPlan {
+export function sweepPlanFromOptions(options: SweepSamplingOptions, hasTable: boolean): SweepPlan {
   const { latin, morris, sobol, oneAtATime, select, indifference } = options;
   const designs = Object.entries({ latin, morris, sobol, "one-at-a-time": oneAtATime || undefined })
     .filter(([, value]) => value !== undefined)

@@ -1,16 +1,16 @@
 /** The scenarios of a sweep. If there are several, the choice among them is the sweep's first parameter. */
 import { isScriptOnly } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
-import type { Resolved } from "../../scenario/index.ts";
+import type { ResolvedScenario } from "../../scenario/index.ts";
 import { variantFolder } from "../../storage/folder/variant-folder.ts";
 import { formatSpan } from "../../text/format/span.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { DesignPoint } from "./design.ts";
-import type { Parameter, Value } from "./parameter.ts";
+import type { Parameter, ParameterValue } from "./parameter.ts";
 
 /** A file or variant from which a sweep derives designs. */
 export interface SweptScenario {
-  readonly resolved: Resolved;
+  readonly resolved: ResolvedScenario;
   /** The original file name, if the scenario was read from the copy in a results folder. */
   readonly file?: string;
 }
@@ -22,10 +22,12 @@ export interface SweptScenario {
 export const SCENARIO_PARAMETER = "scenario";
 
 /** The name under which `--variant` selects the scenario without any variant. */
-export const BASELINE = "baseline";
+export const BASELINE_VARIANT_NAME = "baseline";
 
 /** Returns the parameter that chooses a scenario by its name. It sets no path. */
-export function scenarioParameter(names: readonly string[]): Parameter & { values: readonly Value[] } {
+export function scenarioParameter(
+  names: readonly string[],
+): Parameter & { values: readonly ParameterValue[] } {
   return { name: SCENARIO_PARAMETER, paths: [], values: names.map((name) => ({ text: name, raw: [name] })) };
 }
 

@@ -38,7 +38,7 @@ const SEARCHED_MAX = 100;
  * Returns a phrase that distinguishes the designs in `some` from the rest of `all` by their parameter values.
  * `names` lists the parameters.
  */
-export function scopeOf(
+export function describeDesignSubset(
   names: readonly string[],
   all: readonly DesignValues[],
   some: readonly DesignValues[],

@@ -8,15 +8,15 @@ import type { SweepCandidate } from "./candidates.ts";
  * fraction of the error budget. A sweep that minimizes downtime also takes this fraction of the lowest
  * downtime in its pilot run, and uses the larger result.
  */
-export const TOLERANCE_SHARE = 0.1;
+export const DEFAULT_INDIFFERENCE_SHARE = 0.1;
 
 /**
  * The goals of a selection:
  * - `cheapest`: the cheapest design point that meets every SLO.
  * - `least-downtime`: of those that meet every SLO, the one at which one service has the least downtime.
  */
-export const GOALS = ["cheapest", "least-downtime"] as const;
-export type Goal = (typeof GOALS)[number];
+export const SELECTION_GOALS = ["cheapest", "least-downtime"] as const;
+export type SelectionGoal = (typeof SELECTION_GOALS)[number];
 
 /**
  * The possible states of a design point in a selection:
@@ -40,7 +40,7 @@ export type SelectionStatus = (typeof SELECTION_STATUSES)[number];
 
 /** The outcome of `sweep --select`: the selected design point, if any, and the status of every point. */
 export interface SweepChoice {
-  readonly goal: Goal;
+  readonly goal: SelectionGoal;
   /** The services whose SLOs must be met, or the single service whose downtime is minimized. */
   readonly services: readonly string[];
   /**

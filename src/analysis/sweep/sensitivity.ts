@@ -5,10 +5,10 @@
 
 import type { Interval } from "../../statistics/interval.ts";
 import { mainEffects } from "../../statistics/sensitivity/main-effects.ts";
-import { morrisMeasures, morrisRows } from "../../statistics/sensitivity/morris.ts";
+import { morrisMeasures, morrisPointsPerTrajectory } from "../../statistics/sensitivity/morris.ts";
 import type { GroupMeans } from "../../statistics/sensitivity/noisy-output.ts";
 import { pairedChange } from "../../statistics/sensitivity/paired-change.ts";
-import { sobolIndices, sobolRows } from "../../statistics/sensitivity/sobol.ts";
+import { sobolIndices, sobolPointsPerSample } from "../../statistics/sensitivity/sobol.ts";
 import { normalizeRow } from "../../tables/row.ts";
 import type { RowOf } from "../../tables/table.ts";
 import { SENSITIVITY } from "../../tables/tables.ts";
@@ -139,8 +139,8 @@ function completeRows(
     grid: rows.length,
     table: rows.length,
     latin: 1,
-    morris: morrisRows(parameters),
-    sobol: sobolRows(parameters),
+    morris: morrisPointsPerTrajectory(parameters),
+    sobol: sobolPointsPerSample(parameters),
   }[plan.kind];
   const blocks = indices
     .filter((row) => row % blockSize === 0)

@@ -11,7 +11,7 @@ import { type Shard, shardRange } from "../../runner/checkpoints/job.ts";
 import type { ReplicationRange } from "../../runner/pool/replicate.ts";
 import { prescanIfPlain } from "../../runner/pool/replication-pool.ts";
 import { type DesignWork, simulateDesigns } from "../designs/simulate.ts";
-import type { WatchedService } from "./candidates.ts";
+import type { ReportedService } from "./candidates.ts";
 import type { DesignChecks } from "./design-checks.ts";
 import type { CompiledDesign } from "./outcome.ts";
 import { EMPTY_POINT_RESULT, PointRecord, type PointResult } from "./point-record.ts";
@@ -19,7 +19,11 @@ import { POINTS_PER_POOL, type SweepPools } from "./pools.ts";
 import type { StageRule } from "./stages.ts";
 
 /** Wraps the runner of the design with the index `point`, to add importance sampling and checkpoints. */
-export type PointRunner = (runner: ReplicationRunner, model: Model, point: number) => ReplicationRunner;
+export type PointRunnerWrapper = (
+  runner: ReplicationRunner,
+  model: Model,
+  point: number,
+) => ReplicationRunner;
 
 export interface SimulateOptions {
   readonly seed: string;
@@ -32,7 +36,7 @@ export interface SimulateOptions {
    * The number of replications per task. By default it is tuned from timings. Results do not depend on it.
    */
   readonly batchSize?: number;
-  readonly runnerOf: PointRunner;
+  readonly runnerOf: PointRunnerWrapper;
   /** A signal that stops the simulation. The results that have finished are still returned. */
   readonly signal?: AbortSignal;
   /** Receives the total number of finished replications over all design points. */
@@ -48,7 +52,7 @@ export interface SimulateOptions {
  * kept, so that raw results do not accumulate in memory. Rejects if a replication fails.
  */
 export async function simulatePoints(
-  points: readonly (readonly WatchedService[])[],
+  points: readonly (readonly ReportedService[])[],
   pools: SweepPools,
   options: SimulateOptions & { readonly checks: DesignChecks },
 ): Promise<PointResult[]> {

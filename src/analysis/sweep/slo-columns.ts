@@ -2,14 +2,14 @@
  * Defines the columns of the sweep table that describe each SLO of a service. They are omitted if every SLO
  * is a plain target for long-run availability.
  */
-import type { Threshold } from "../../metrics/definitions/service/thresholds.ts";
+import type { SloWithVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import { roundShare } from "../../runner/manifest.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
 import type { CellValue } from "../../storage/write-rows.ts";
 import { boundColumns } from "../../tables/schemas/columns.ts";
 import type { Column } from "../../tables/table.ts";
-import { isLongRun } from "./candidates.ts";
+import { isLongRunAvailabilitySlo } from "./candidates.ts";
 import type { PointResult } from "./point-record.ts";
 
 const ESTIMATES = {
@@ -29,7 +29,7 @@ export function sloColumnName(index: number): string {
 /** Returns the number of SLOs for which the table has columns. */
 export function sloCount(points: readonly PointResult[]): number {
   const lists = points.flatMap(({ services }) => services.map(({ thresholds }) => thresholds));
-  return lists.every((slos) => slos.every(isLongRun))
+  return lists.every((slos) => slos.every(isLongRunAvailabilitySlo))
     ? 0
     : lists.reduce((most, { length }) => Math.max(most, length), 0);
 }
@@ -68,10 +68,10 @@ export function sloColumns(count: number): Column[] {
  * Returns the column names and values of one service's cells for `count` SLOs. The cells of an SLO that the
  * service lacks are null.
  */
-export function sloCells(count: number, thresholds: readonly Threshold[]): [string, CellValue][] {
+export function sloCells(count: number, thresholds: readonly SloWithVerdict[]): [string, CellValue][] {
   return Array.from({ length: count }, (_, index): [string, CellValue][] => {
     const slo = sloColumnName(index);
-    const threshold: Threshold | undefined = thresholds[index];
+    const threshold: SloWithVerdict | undefined = thresholds[index];
     const { reached, estimates } = threshold ?? {};
     return [
       [slo, threshold?.words ?? null],

@@ -9,12 +9,12 @@ import { unvaryingInterval } from "../../statistics/availability.ts";
 import { CheapestSelection } from "../../statistics/cheapest-selection.ts";
 import { type ObservationRequest, observationsToWaiveNonZeroMin } from "../../statistics/selection.ts";
 import { YEAR } from "../../text/units.ts";
-import { isLongRun, watchedServices } from "./candidates.ts";
+import { isLongRunAvailabilitySlo, reportedServicesAt } from "./candidates.ts";
 import {
+  DEFAULT_INDIFFERENCE_SHARE,
   type SelectionStatus,
   type SelectorInput,
   type SelectorOptions,
-  TOLERANCE_SHARE,
 } from "./selector.ts";
 
 /** One SLO of one service, with its limit at each design point. */
@@ -173,7 +173,7 @@ export class SloSearch {
     if (unvaryingInterval(0, count, 1 - error).upper * unseen <= slo.limit) return true;
     return (
       count >= observationsToWaiveNonZeroMin &&
-      (!isLongRun(slo) || isScripted || this.#options.hasSeenDowntime === true)
+      (!isLongRunAvailabilitySlo(slo) || isScripted || this.#options.hasSeenDowntime === true)
     );
   }
 
@@ -182,14 +182,14 @@ export class SloSearch {
     const { indifference } = this.#options;
     const budgets = budgetsOf(constraint);
     return indifference === undefined || budgets.length === 0
-      ? TOLERANCE_SHARE
+      ? DEFAULT_INDIFFERENCE_SHARE
       : indifference / Math.max(...budgets);
   }
 }
 
 /** Returns the SLOs to test. A design point with fewer SLOs than another repeats its last one. */
 function constraintsOf({ candidates, services }: SelectorInput, order: readonly number[]): Constraint[] {
-  const byPoint = order.map((point) => watchedServices(candidates[point], services).map(slosOf));
+  const byPoint = order.map((point) => reportedServicesAt(candidates[point], services).map(slosOf));
   return services.flatMap((_, service) => {
     const lists = byPoint.map((byService) => byService[service]);
     return Array.from({ length: Math.max(0, ...lists.map(({ length }) => length)) }, (_, k) => ({

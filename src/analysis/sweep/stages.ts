@@ -1,7 +1,7 @@
 /**
  * Decides whether a design of a sweep gets more replications than the first stage, which all designs share.
  */
-import { replan } from "../../runner/pilot.ts";
+import { extendForPrecision } from "../../runner/pilot.ts";
 import type { Sweep, SweepSetup } from "./outcome.ts";
 import type { SweepPilots } from "./pilots.ts";
 import type { PointRecord, PointResult } from "./point-record.ts";
@@ -37,7 +37,7 @@ export function stageRuleOf(
         services: [],
       };
       const least = Math.min(precision.maximum, pilots.leastReplications(point));
-      return Math.max(least, replan(soFar, intervals).replications);
+      return Math.max(least, extendForPrecision(soFar, intervals).replications);
     };
   if (!isDefaultSize || (design.plan.kind !== "grid" && design.plan.kind !== "table")) return undefined;
   return (_, record, result) => secondStageSize(record, result, replications, confidence);

@@ -2,7 +2,7 @@
 import type { Model } from "../../model/model.ts";
 import { hasObjective } from "../../model/services.ts";
 import { structureOf } from "../../model/structure/structure.ts";
-import { Fingerprint } from "../../runner/fingerprint.ts";
+import { Fingerprinter } from "../../runner/fingerprint.ts";
 
 /**
  * Returns a key that is equal for models that differ only in their random failures and SLO targets. If a
@@ -11,7 +11,7 @@ import { Fingerprint } from "../../runner/fingerprint.ts";
  */
 export function structureKey(model: Model): string {
   const structure = structureOf(model);
-  return new Fingerprint().of({
+  return new Fingerprinter().of({
     ...structure,
     processes: model.script.length > 0 ? structure.processes : model.processes.length,
     commonCauses: [],

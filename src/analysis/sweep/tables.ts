@@ -4,7 +4,7 @@
  */
 
 import { type LabeledMetric, labeledMetrics } from "../../metrics/definitions/metric.ts";
-import { DATA_LOSS } from "../../metrics/definitions/service/data-loss.ts";
+import { DATA_LOSS_METRICS } from "../../metrics/definitions/service/data-loss.ts";
 import { SERVICE_METRICS } from "../../metrics/definitions/service/index.ts";
 import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import { hasRecoveryFigures } from "../../metrics/estimates/result.ts";
@@ -15,7 +15,7 @@ import { boundColumns, SERVICE } from "../../tables/schemas/columns.ts";
 import type { Column, Table } from "../../tables/table.ts";
 import type { SweepCandidate } from "./candidates.ts";
 import type { DesignPoint } from "./design.ts";
-import type { Parameter, Value } from "./parameter.ts";
+import type { Parameter, ParameterValue } from "./parameter.ts";
 import type { PointResult } from "./point-record.ts";
 import { isScenarioParameter, SCENARIO_PARAMETER } from "./scenarios.ts";
 import { intervalCells, sloCells, sloColumns, sloCount } from "./slo-columns.ts";
@@ -50,7 +50,10 @@ const METRICS = labeledMetrics(SERVICE_METRICS, "beside").map(withColumn);
 
 /** The metrics that the table also includes if any service has data, an RTO or an RPO. */
 const RECOVERY_METRICS = labeledMetrics(SERVICE_METRICS, "page")
-  .filter(({ name }) => name === "outage_duration_p95" || (name in DATA_LOSS && name !== "data_loss_largest"))
+  .filter(
+    ({ name }) =>
+      name === "outage_duration_p95" || (name in DATA_LOSS_METRICS && name !== "data_loss_largest"),
+  )
   .map(withColumn);
 
 type SweepMetric = LabeledMetric<keyof typeof SERVICE_METRICS> & { readonly column: string };
@@ -183,7 +186,7 @@ export function sweepRows(
 
 function parameterCells(
   name: string,
-  value: Value | undefined,
+  value: ParameterValue | undefined,
   unit: string | undefined,
 ): [string, CellValue][] {
   const text = value?.text ?? null;

@@ -7,7 +7,7 @@ import { kindOf, toWarning, type Warning, warningGroupKey } from "../../warnings
 import type { SweepCandidate } from "./candidates.ts";
 import type { DesignMatrix } from "./design.ts";
 import type { DesignFindings } from "./point-record.ts";
-import { type DesignValues, scopeOf } from "./scope.ts";
+import { type DesignValues, describeDesignSubset } from "./scope.ts";
 import { SENSITIVITY_REPLICATIONS_MIN } from "./sensitivity.ts";
 
 export interface CheckedDesign extends DesignValues, DesignFindings {
@@ -64,7 +64,7 @@ function merged(
   found: readonly Occurrence[],
 ): Warning {
   const scope = (some: readonly Occurrence[]) =>
-    scopeOf(
+    describeDesignSubset(
       names,
       all,
       some.map(({ design }) => design),
@@ -97,7 +97,7 @@ function detailsSentence(
   alike: readonly Occurrence[],
 ): string {
   const designsOf = (some: readonly Occurrence[]): CheckedDesign[] => some.map(({ design }) => design);
-  const { text, isExact } = scopeOf(names, designsOf(found), designsOf(alike));
+  const { text, isExact } = describeDesignSubset(names, designsOf(found), designsOf(alike));
   return `The details are those ${isExact && alike.length > 1 ? text : `of design ${alike[0].design.number}`}.`;
 }
 

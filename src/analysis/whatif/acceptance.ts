@@ -7,7 +7,7 @@ import { partsOfTerms } from "../../model/structure/terms.ts";
 import { MINUTE } from "../../text/units.ts";
 import { matchesWildcard } from "../../text/wildcard.ts";
 import { isUnsafe, type WhatIfAcceptance, type WhatIfFinding } from "./answer.ts";
-import type { Outcome } from "./combine.ts";
+import type { QuestionOutcome } from "./combine.ts";
 import { workloadNameOf } from "./harms.ts";
 import type { LiveSite, SiteGap, SiteInstance } from "./site.ts";
 
@@ -107,7 +107,7 @@ export class Acceptance {
    * Returns `outcome` with its accepted findings marked. A gap in the exports becomes an accepted finding if
    * any harm that it could hide is accepted anyway.
    */
-  apply(outcome: Outcome): Outcome {
+  apply(outcome: QuestionOutcome): QuestionOutcome {
     const finishes = outcome.drains.every(({ undecided }) => !undecided);
     const isHarmless = ({ harm, instances = [], hosts }: SiteGap): boolean =>
       harm
@@ -134,7 +134,7 @@ export class Acceptance {
     };
   }
 
-  isSafe(outcome: Outcome): boolean {
+  isSafe(outcome: QuestionOutcome): boolean {
     const { findings, gaps } = this.apply(outcome);
     return gaps.length === 0 && !findings.some(isUnsafe);
   }
@@ -153,7 +153,7 @@ export class Acceptance {
  */
 export function sufficientAcceptance(
   site: LiveSite,
-  outcomes: readonly Outcome[],
+  outcomes: readonly QuestionOutcome[],
   given: WhatIfAcceptance,
 ): WhatIfAcceptance | undefined {
   const current = new Acceptance(site, given);
@@ -183,7 +183,7 @@ export function sufficientAcceptance(
 }
 
 /** Returns the certain and the possible harms that `acceptance` does not cover. */
-function harmsLeftBy(acceptance: Acceptance, outcomes: readonly Outcome[]): WhatIfFinding[] {
+function harmsLeftBy(acceptance: Acceptance, outcomes: readonly QuestionOutcome[]): WhatIfFinding[] {
   return outcomes
     .map((outcome) => acceptance.apply(outcome))
     .flatMap(({ findings, gaps }) => [

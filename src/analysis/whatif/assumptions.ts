@@ -5,14 +5,17 @@
  */
 import { grouped } from "../../text/format/grouped.ts";
 import { isUnsafe, type WhatIfFinding } from "./answer.ts";
-import { findingKey, type Outcome } from "./combine.ts";
+import { findingKey, type QuestionOutcome } from "./combine.ts";
 import type { LiveSite, SiteAssumption } from "./site.ts";
 
 /**
  * Simulates the questions with the given `indexes` on a site. The returned list can be shorter than
  * `indexes`, because a rolling reboot stops at a blocked step.
  */
-export type Simulate = (site: LiveSite, indexes: readonly number[]) => (Outcome | undefined)[];
+export type SimulateQuestions = (
+  site: LiveSite,
+  indexes: readonly number[],
+) => (QuestionOutcome | undefined)[];
 
 /**
  * Takes the `cautious` outcomes, which assume the worse case, and turns each harm that depends on an
@@ -21,9 +24,9 @@ export type Simulate = (site: LiveSite, indexes: readonly number[]) => (Outcome 
  */
 export function reportAssumedOutagesAsGaps(
   site: LiveSite,
-  cautious: readonly Outcome[],
-  simulate: Simulate,
-): Outcome[] {
+  cautious: readonly QuestionOutcome[],
+  simulate: SimulateQuestions,
+): QuestionOutcome[] {
   const outcomes = [...cautious];
   let lenient = site;
   for (const [, same] of grouped(
@@ -49,10 +52,10 @@ export function reportAssumedOutagesAsGaps(
  */
 export function withPossibleExposures(
   site: LiveSite,
-  outcomes: readonly Outcome[],
+  outcomes: readonly QuestionOutcome[],
   failing: readonly number[],
-  simulate: Simulate,
-): Outcome[] {
+  simulate: SimulateQuestions,
+): QuestionOutcome[] {
   const completed = [...outcomes];
   for (const [condition, same] of grouped(site.assumptions, ({ exposesIf }) => exposesIf)) {
     if (condition === undefined || failing.length === 0) continue;
@@ -79,7 +82,11 @@ function harmKey(finding: WhatIfFinding): string {
   return `${findingKey(finding)} ${finding.down_s === null}`;
 }
 
-function reconciled(cautious: Outcome, lenient: Outcome, assumption: SiteAssumption): Outcome {
+function reconciled(
+  cautious: QuestionOutcome,
+  lenient: QuestionOutcome,
+  assumption: SiteAssumption,
+): QuestionOutcome {
   const { check, unless, mustUnblock, hasRemedy } = assumption;
   if (mustUnblock && lenient.findings.some(({ kind }) => kind === "blocked")) return cautious;
   const remaining = new Set(lenient.findings.map(harmKey));

@@ -6,7 +6,7 @@ import { CHECK_TABLES } from "../../catalog/checks/index.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
 import { UNSAFE_KINDS, type WhatIfCheck } from "./answer.ts";
-import type { Outcome } from "./combine.ts";
+import type { QuestionOutcome } from "./combine.ts";
 import { drainTargetsOf, type WhatIfQuestion } from "./probe.ts";
 import type { LiveSite, SiteClusterFacts, SiteGap } from "./site.ts";
 
@@ -41,7 +41,10 @@ export function checkScopeOf(
  * Returns the result of each platform check that applies in a scope, judged from the findings and gaps of
  * `outcomes`.
  */
-export function checksOf({ clusters, hasDrains }: CheckScope, outcomes: readonly Outcome[]): WhatIfCheck[] {
+export function checksOf(
+  { clusters, hasDrains }: CheckScope,
+  outcomes: readonly QuestionOutcome[],
+): WhatIfCheck[] {
   const failed = new Set<string>(
     outcomes.flatMap(({ findings }) =>
       findings.filter(({ kind }) => UNSAFE_KINDS.includes(kind)).flatMap(({ checks = [] }) => checks),

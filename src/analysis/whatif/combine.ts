@@ -17,13 +17,13 @@ import type { SiteGap } from "./site.ts";
 const SYSTEM_SERVICE = /^(kube-system|openshift-dns)\//;
 
 /** The outcome of one question, combined over all random seeds. */
-export interface Outcome extends Pick<WhatIfAnswer, "drains" | "findings" | "workloads" | "seeds"> {
+export interface QuestionOutcome extends Pick<WhatIfAnswer, "drains" | "findings" | "workloads" | "seeds"> {
   readonly gaps: readonly SiteGap[];
   /** The seconds until the last component has come back, in the median seed. */
   readonly seconds: number;
 }
 
-export function combinedOutcome(question: WhatIfQuestion, outcomes: readonly SeedOutcome[]): Outcome {
+export function combinedOutcome(question: WhatIfQuestion, outcomes: readonly SeedOutcome[]): QuestionOutcome {
   return {
     drains: drainTargetsOf(question).map(({ name }, i) =>
       combinedDrain(

@@ -1,15 +1,15 @@
 /** Builds the fields that every answer has, such as the platform's checks and the assumed reboot times. */
 import type { WhatIfCheck, WhatIfContext } from "./answer.ts";
 import { checkScopeOf, checksOf, uncheckedRefusalSentences } from "./checks.ts";
-import type { Outcome } from "./combine.ts";
+import type { QuestionOutcome } from "./combine.ts";
 import { machineKindOf, REBOOT_TIME } from "./operator.ts";
 import type { WhatIfQuestion } from "./probe.ts";
 import type { LiveSite } from "./site.ts";
 
-export function contextOf(
+export function answerContextOf(
   site: LiveSite,
   questions: readonly WhatIfQuestion[],
-  outcomes: readonly Outcome[],
+  outcomes: readonly QuestionOutcome[],
   warnings: readonly string[],
 ): WhatIfContext {
   const scope = checkScopeOf(site, questions);
@@ -33,7 +33,7 @@ export function contextOf(
 export function unknownsOf(
   site: LiveSite,
   question: WhatIfQuestion,
-  outcome: Outcome,
+  outcome: QuestionOutcome,
   strict = false,
 ): string[] {
   const missing = strict ? missingInputsOf(checksOf(checkScopeOf(site, [question]), [outcome])) : [];

@@ -8,7 +8,7 @@ import { finding, type WhatIfFinding } from "./answer.ts";
 import type { ProbeState } from "./probe-state.ts";
 
 /** Powers off the VMs on `host` that the platform's maintenance mode shuts down rather than migrates. */
-export function stopUnmovedVms({ site, simulation }: ProbeState, host: number): void {
+export function powerOffVmsStoppedByDrain({ site, simulation }: ProbeState, host: number): void {
   for (const vm of simulation.context.state.instancesOn(host)) {
     const { stops, isAgent } = site.instances[vm] ?? {};
     // A VM that stays off because of its KubeVirt run strategy (the check `automation`) is left to the

@@ -6,8 +6,8 @@ import { HARMLESS_OUTAGE_MAX, STORAGE_PAUSE_MAX } from "../../model/injection/br
 import { formatDuration } from "../../text/format/format.ts";
 import { finding, type WhatIfFinding } from "./answer.ts";
 import { disturbedInstances, hasOnlyPaused, type ProbeState } from "./probe-state.ts";
-import { whyNoHostTakes, whyNoSuccessor, whyPodIsDown } from "./reasons.ts";
-import type { CheckedFact, SiteInstance, SiteTarget } from "./site.ts";
+import { whyNoHostTakes, whyNoReplacementPod, whyPodIsDown } from "./reasons.ts";
+import type { InstanceCheckFinding, SiteInstance, SiteTarget } from "./site.ts";
 
 /** A service that pauses for fewer seconds than this is not mentioned. */
 const NOTABLE_PAUSE_MIN = 1;
@@ -144,8 +144,8 @@ function harmsToPod(probe: ProbeState, replica: number, wasDrained: boolean): Wh
 }
 
 /** Returns why `replica` has no running pod in the end, or undefined if it has one. */
-function whyNotRunning(probe: ProbeState, replica: number): CheckedFact | undefined {
-  const noSuccessor = whyNoSuccessor(probe, replica);
+function whyNotRunning(probe: ProbeState, replica: number): InstanceCheckFinding | undefined {
+  const noSuccessor = whyNoReplacementPod(probe, replica);
   const { pods } = probe.simulation.mechanisms.kubernetes!;
   if (noSuccessor && probe.recorder.displaced.has(replica)) return noSuccessor;
   if (hasFailedItsJob(probe, replica))

@@ -8,10 +8,10 @@ import { NONE } from "../../kernel/none.ts";
 import { DAY, HOUR, MINUTE } from "../../text/units.ts";
 import type { WhatIfFinding } from "./answer.ts";
 import { barePodFindingsOn, blockersOf, refusedEvictionsOn } from "./blockers.ts";
-import { moveNeededCopies, stopUnmovedVms } from "./evacuation.ts";
+import { moveNeededCopies, powerOffVmsStoppedByDrain } from "./evacuation.ts";
 import type { ProbeModel } from "./probe-model.ts";
 import type { ProbeState } from "./probe-state.ts";
-import { reserveRefusalsOf } from "./reserves.ts";
+import { hostLossLimitBlockers } from "./reserves.ts";
 import type { LiveSite, SiteTarget } from "./site.ts";
 
 /** The drain of one host or node. A blocked drain has the duration Infinity. */
@@ -190,7 +190,7 @@ export class SiteOperator {
     const bare = this.#isForced ? [] : barePodFindingsOn(this.#probe, node);
     if (bare.length > 0) return { seconds: Infinity, findings: bare };
     const findings = [
-      ...reserveRefusalsOf(this.#probe.site, node, taken),
+      ...hostLossLimitBlockers(this.#probe.site, node, taken),
       ...refusedEvictionsOn(this.#probe, node),
     ];
     this.#probe.simulation.runScriptedEvent(this.#events.ofHost[node].drain);
@@ -200,10 +200,10 @@ export class SiteOperator {
   #beginOnHypervisor(host: number, taken: ReadonlySet<number>): BegunDrain {
     const probe = this.#probe;
     const { state } = probe.simulation.context;
-    const refusals = reserveRefusalsOf(probe.site, host, taken);
+    const refusals = hostLossLimitBlockers(probe.site, host, taken);
     if (refusals.length > 0) return { seconds: Infinity, findings: refusals };
     if (state.instancesOn(host).length === 0 && !state.isServing(host)) return { seconds: 0, findings: [] };
-    stopUnmovedVms(probe, host);
+    powerOffVmsStoppedByDrain(probe, host);
     const copies = moveNeededCopies(probe, host);
     // The engine starts maintenance only on a hypervisor that accepts VMs, so the host is enabled again just
     // before its drain starts.

@@ -3,9 +3,9 @@
  * simulates both the worse (cautious) and the better (lenient) case.
  */
 import type { Cluster } from "../../model/clusters.ts";
-import { reportAssumedOutagesAsGaps, type Simulate, withPossibleExposures } from "./assumptions.ts";
+import { reportAssumedOutagesAsGaps, type SimulateQuestions, withPossibleExposures } from "./assumptions.ts";
 import { BARE_PODS_CHECK } from "./blockers.ts";
-import { combinedOutcome, findingKey, type Outcome } from "./combine.ts";
+import { combinedOutcome, findingKey, type QuestionOutcome } from "./combine.ts";
 import { type SeedOutcome, SiteProbe, type WhatIfQuestion } from "./probe.ts";
 import type { LiveSite } from "./site.ts";
 
@@ -16,7 +16,7 @@ const SEEDS_MAX = 20;
  */
 const WORK_BUDGET = 50_000;
 
-export const SEED = "whatif";
+export const WHATIF_SEED = "whatif";
 
 export type OnProgress = (done: number, of: number) => void;
 
@@ -36,9 +36,9 @@ export interface SimulationPlan {
  * The outcomes of a list of questions. If a pod without a controller blocks a question, `forced` has the
  * outcome that `force` would give.
  */
-export interface Outcomes {
-  readonly actual: readonly Outcome[];
-  readonly forced: readonly (Outcome | undefined)[];
+export interface ActualAndForcedOutcomes {
+  readonly actual: readonly QuestionOutcome[];
+  readonly forced: readonly (QuestionOutcome | undefined)[];
 }
 
 /** Returns how many seeds each question gets. A large site gets fewer, which bounds the time. */
@@ -54,7 +54,7 @@ export function outcomesOf(
   site: LiveSite,
   questions: readonly WhatIfQuestion[],
   plan: SimulationPlan,
-): Outcomes {
+): ActualAndForcedOutcomes {
   const actual = withOlderHa(site, settled(site, questions, plan), (older) =>
     simulated(older, questions, { ...plan, onProgress: undefined }),
   );
@@ -68,7 +68,7 @@ export function outcomesOf(
     repeated.map((i) => questions[i]),
     { ...plan, force: true, onProgress: undefined },
   );
-  const forced: Outcome[] = [];
+  const forced: QuestionOutcome[] = [];
   for (const [i, outcome] of again.entries()) forced[repeated[i]] = outcome;
   return {
     actual: actual.map((outcome, i) => (held.includes(i) ? withHidden(outcome, forced[i]) : outcome)),
@@ -80,7 +80,7 @@ export function outcomesOf(
  * Adds to `actual` the findings and gaps that appear only in a forced drain, because pods without a
  * controller block the actual drain before it reaches them.
  */
-function withHidden(actual: Outcome, forced: Outcome | undefined): Outcome {
+function withHidden(actual: QuestionOutcome, forced: QuestionOutcome | undefined): QuestionOutcome {
   const known = new Set(actual.findings.map(findingKey));
   const hidden =
     forced?.findings.filter((finding) => !finding.accepted && !known.has(findingKey(finding))) ?? [];
@@ -97,9 +97,9 @@ function withHidden(actual: Outcome, forced: Outcome | undefined): Outcome {
  */
 function withOlderHa(
   site: LiveSite,
-  outcomes: Outcome[],
-  simulate: (site: LiveSite) => Outcome[],
-): Outcome[] {
+  outcomes: QuestionOutcome[],
+  simulate: (site: LiveSite) => QuestionOutcome[],
+): QuestionOutcome[] {
   const { clusters, groups, instances } = site.model;
   const differs = ({ recovery, instances: guests }: Cluster): boolean =>
     recovery.choosesHost === "fewest-guests" &&
@@ -122,9 +122,13 @@ function withOlderHa(
   });
 }
 
-function settled(site: LiveSite, questions: readonly WhatIfQuestion[], plan: SimulationPlan): Outcome[] {
+function settled(
+  site: LiveSite,
+  questions: readonly WhatIfQuestion[],
+  plan: SimulationPlan,
+): QuestionOutcome[] {
   const quiet = { ...plan, onProgress: undefined };
-  const simulate: Simulate = (lenient, indexes) => {
+  const simulate: SimulateQuestions = (lenient, indexes) => {
     if (!plan.isRoll)
       return simulated(
         lenient,
@@ -143,13 +147,13 @@ function simulated(
   site: LiveSite,
   questions: readonly WhatIfQuestion[],
   { seeds, isRoll, force, onProgress }: SimulationPlan,
-): Outcome[] {
+): QuestionOutcome[] {
   const probe = new SiteProbe(site, questions, force);
   const outcomes = questions.map((): SeedOutcome[] => []);
   // The seeds are the outer loop, so that the costly `probe.begin` runs once per seed instead of once per
   // question.
   for (let seed = 0; seed < seeds; seed++) {
-    probe.begin(SEED, seed);
+    probe.begin(WHATIF_SEED, seed);
     let i = 0;
     for (const outcome of isRoll ? probe.roll(questions) : asked(probe, questions)) {
       outcomes[i++].push(outcome);

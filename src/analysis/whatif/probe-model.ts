@@ -5,7 +5,7 @@
 
 import { fixed } from "../../kernel/distributions.ts";
 import type { Cluster } from "../../model/clusters.ts";
-import { withoutOtherFailures } from "../../model/injection/contingency.ts";
+import { withoutFailuresOrChanges } from "../../model/injection/contingency.ts";
 import { InjectionBuilder } from "../../model/injection/injection-builder.ts";
 import type { LiveState, Model } from "../../model/model.ts";
 import type { Rule } from "../../model/rules.ts";
@@ -44,7 +44,7 @@ const MAINTENANCE_TIME = 10 * YEAR;
  * fails.
  */
 export function probeModel(site: LiveSite, failingVms: ReadonlySet<number>): ProbeModel {
-  const base = withoutOtherFailures(site.model);
+  const base = withoutFailuresOrChanges(site.model);
   const builder = new InjectionBuilder({ ...base, script: [] }, "whatif");
   const ofHost = base.hosts.map((_, host) => addHostEvents(builder, base, host));
   const podFaults: number[] = [];
@@ -152,7 +152,7 @@ function withoutOwnActivity(cluster: Cluster): Cluster {
     rebalancing: { ...cluster.rebalancing, enabled: false, repairsRules: false },
     maintenance: { ...cluster.maintenance, whenBlocked: "wait", stopsWhenBlocked: false },
     ...(cluster.kubernetes && {
-      // Each node has its own limit on pods, which the resource `POD_SLOT` enforces instead.
+      // Each node has its own limit on pods, which the resource `POD_SLOT_RESOURCE` enforces instead.
       placement: { ...cluster.placement, maxPerHost: Infinity },
       kubernetes: { ...cluster.kubernetes, deadlockRepair: undefined },
     }),

@@ -20,14 +20,14 @@ import type { ProbeState } from "./probe-state.ts";
 import { QuestionRecorder } from "./recorder.ts";
 import {
   datastoreGaps,
-  freeCapacityOf,
+  freeCapacityOfKubeVirtNodes,
   pendingPodGaps,
   relevantGaps,
   sharedCapacityGaps,
   unreadyPodGaps,
 } from "./relevant-gaps.ts";
 import { brokenHostFindings, informationalFindings, waitingReplicaFindings } from "./remarks.ts";
-import { exceededReserves } from "./reserves.ts";
+import { checkHostLossLimits } from "./reserves.ts";
 import type { LiveSite, SiteGap, SiteTarget, SiteWorkload } from "./site.ts";
 import { slowStartGaps } from "./slow-starts.ts";
 
@@ -196,7 +196,7 @@ export class SiteProbe {
     const residents = [...residentsOf.values()].flat();
     const readyBefore = this.#workloads.map(([{ group }]) => this.#recorder.readyPodsOf(group));
     doubts.push(...unreadyPodGaps(probe, residents));
-    const freeBefore = freeCapacityOf(probe);
+    const freeBefore = freeCapacityOfKubeVirtNodes(probe);
     const start = this.#operator.now;
     for (const host of new Set([...targets, ...question.failures].flatMap(({ hosts }) => hosts)))
       permuteEvacuationOrder(probe, host, this.#replication);
@@ -207,7 +207,7 @@ export class SiteProbe {
       drained: new Set([...drains].flatMap(([host, { seconds }]) => (seconds < Infinity ? host : []))),
       failed: new Set([...off, ...[...this.#site.hosts.keys()].filter((host) => this.#hasFailed(host))]),
     };
-    const reserves = exceededReserves(this.#site, lost);
+    const reserves = checkHostLossLimits(this.#site, lost);
     const touched = { drains: targets, failures: question.failures };
     const relevant = relevantGaps(probe, [...this.#site.gaps, ...doubts], touched, new Set(residents));
     const harms = outageFindings(probe, new Set(residents));

@@ -13,12 +13,12 @@ import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import { refusalText } from "../../text/format/refusal.ts";
 import type { ProbeState } from "./probe-state.ts";
-import { type CheckedFact, POD_SLOT, type SiteQuota } from "./site.ts";
+import { type InstanceCheckFinding, POD_SLOT_RESOURCE, type SiteQuota } from "./site.ts";
 
 const NAMES_MAX = 3;
 
 /** Why no host can take a VM, with the checks that the candidate hosts fail. */
-export interface Explanation {
+export interface PlacementFailureExplanation {
   readonly messageSuffix: string;
   readonly checks: readonly CheckName[];
 }
@@ -43,7 +43,10 @@ function summaryOf(noun: string, refusals: readonly HostRefusal[]): string {
 }
 
 /** Returns why the deleted pod of `replica` is not replaced, or undefined if a replacement pod is created. */
-export function whyNoSuccessor({ site, simulation }: ProbeState, replica: number): CheckedFact | undefined {
+export function whyNoReplacementPod(
+  { site, simulation }: ProbeState,
+  replica: number,
+): InstanceCheckFinding | undefined {
   const { pods, scheduler } = simulation.mechanisms.kubernetes!;
   const quota: SiteQuota | undefined = site.quotas[scheduler.quotas?.refusing(pods.current[replica]) ?? NONE];
   return (
@@ -92,7 +95,9 @@ function nodeRefusals({ site, simulation }: ProbeState, replica: number): HostRe
       return { singular: refusalText("volume", false), plural: refusalText("volume", true) };
     const resource = refusal === "resource" ? pods.lackingResource(pod, node) : undefined;
     const text = (isPlural: boolean): string =>
-      resource === POD_SLOT ? refusalText("pod limit", isPlural) : refusalText(refusal, isPlural, resource);
+      resource === POD_SLOT_RESOURCE
+        ? refusalText("pod limit", isPlural)
+        : refusalText(refusal, isPlural, resource);
     return { singular: text(false), plural: text(true) };
   });
 }
@@ -105,7 +110,7 @@ export function whyNoHostTakes(
   probe: ProbeState,
   vm: number,
   move: "migration" | "restart",
-): Explanation | undefined {
+): PlacementFailureExplanation | undefined {
   const { site, simulation } = probe;
   const { model, state } = simulation.context;
   const source = state.hostOf[vm] === NONE ? model.instances[vm].beginsOn?.[0] : state.hostOf[vm];
@@ -128,7 +133,7 @@ function whyNotTogether(
   { site, simulation }: ProbeState,
   vm: number,
   move: "migration" | "restart",
-): Explanation {
+): PlacementFailureExplanation {
   const { model, state } = simulation.context;
   const { affinityGroups = [] } = model;
   const [{ name, instances }] = affinityGroups.filter((group) => group.instances.includes(vm));

@@ -90,7 +90,7 @@ type FreeCapacity = readonly [cores: number, memory: number];
  * Returns the free capacity, by host index, of each machine that is both a KubeVirt hypervisor and a
  * Kubernetes node. The model has one host for each of the two roles, so such a machine has two entries.
  */
-export function freeCapacityOf({ site, simulation }: ProbeState): Map<number, FreeCapacity> {
+export function freeCapacityOfKubeVirtNodes({ site, simulation }: ProbeState): Map<number, FreeCapacity> {
   const { model, state } = simulation.context;
   const hosts = site.hosts.flatMap(({ node }, host) => (node === undefined ? [] : [host, node]));
   return new Map(
@@ -107,7 +107,7 @@ export function freeCapacityOf({ site, simulation }: ProbeState): Map<number, Fr
  */
 export function sharedCapacityGaps(probe: ProbeState, before: ReadonlyMap<number, FreeCapacity>): SiteGap[] {
   if (before.size === 0) return [];
-  const after = freeCapacityOf(probe);
+  const after = freeCapacityOfKubeVirtNodes(probe);
   return probe.site.hosts.flatMap(({ name, node }, host): SiteGap | [] => {
     if (node === undefined) return [];
     const isOverbooked = [0, 1].some((resource) => {

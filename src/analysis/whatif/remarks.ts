@@ -9,7 +9,7 @@ import { nameList } from "../../text/format/name-list.ts";
 import { finding, type WhatIfFinding } from "./answer.ts";
 import { podFinding } from "./harms.ts";
 import { hasOnlyPaused, type ProbeState } from "./probe-state.ts";
-import { whyNoSuccessor } from "./reasons.ts";
+import { whyNoReplacementPod } from "./reasons.ts";
 import type { SiteGap, SiteInstance } from "./site.ts";
 
 const NAMES_MAX = 3;
@@ -69,7 +69,7 @@ function autoscalers(probe: ProbeState): WhatIfFinding[] {
   const pending = [...recorder.displaced].filter(
     (replica) =>
       site.instances[replica]?.workload &&
-      !whyNoSuccessor(probe, replica) &&
+      !whyNoReplacementPod(probe, replica) &&
       pods?.status[pods.current[replica]] === POD_PENDING,
   );
   const names = new Set(

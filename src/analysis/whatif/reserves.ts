@@ -3,7 +3,7 @@
  * hosts with the replicas of one volume.
  */
 import { finding, type WhatIfFinding } from "./answer.ts";
-import type { HostReserve, LiveSite, SiteGap } from "./site.ts";
+import type { HostLossLimit, LiveSite, SiteGap } from "./site.ts";
 
 /** The hosts that a question takes out of service. */
 export interface LostHosts {
@@ -11,7 +11,7 @@ export interface LostHosts {
   readonly failed: ReadonlySet<number>;
 }
 
-function isExceeded(site: LiveSite, { hosts, spare, step }: HostReserve, lost: LostHosts): boolean {
+function isExceeded(site: LiveSite, { hosts, spare, step }: HostLossLimit, lost: LostHosts): boolean {
   const [drained, failed] = [lost.drained, lost.failed].map((set) => hosts.filter((host) => set.has(host)));
   const taken = new Set(step === "drain" ? drained : [...drained, ...failed]);
   if (taken.size === 0 || (step === "failure" && failed.length === 0)) return false;
@@ -22,7 +22,7 @@ function isExceeded(site: LiveSite, { hosts, spare, step }: HostReserve, lost: L
  * Returns a `blocked` finding for each host reserve that would be exceeded by draining `host` in addition to
  * the `earlier` hosts.
  */
-export function reserveRefusalsOf(
+export function hostLossLimitBlockers(
   site: LiveSite,
   host: number,
   earlier: ReadonlySet<number>,
@@ -38,12 +38,12 @@ export function reserveRefusalsOf(
  * Returns an outage finding or a gap for each set of hosts that has more members out of service than it
  * tolerates. Call it after all drains, reboots and failures of a question.
  */
-export function exceededReserves(
+export function checkHostLossLimits(
   site: LiveSite,
   lost: LostHosts,
 ): { findings: WhatIfFinding[]; gaps: SiteGap[] } {
   const exceeded = site.reserves.filter((reserve) => isExceeded(site, reserve, lost));
-  const having = (outcome: HostReserve["outcome"]): HostReserve[] =>
+  const having = (outcome: HostLossLimit["outcome"]): HostLossLimit[] =>
     exceeded.filter((reserve) => reserve.outcome === outcome);
   const stopped = new Set(having("interrupted").map(({ subject }) => subject));
   return {

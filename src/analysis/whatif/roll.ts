@@ -6,8 +6,8 @@ import { grouped } from "../../text/format/grouped.ts";
 import { Acceptance } from "./acceptance.ts";
 import type { WhatIfAnswer, WhatIfRoll, WhatIfStep, WhatIfWorkload } from "./answer.ts";
 import { combinedOutcome } from "./combine.ts";
-import { contextOf, unknownsOf } from "./context.ts";
-import { outcomesOf, SEED, seedCountFor } from "./outcomes.ts";
+import { answerContextOf, unknownsOf } from "./context.ts";
+import { outcomesOf, seedCountFor, WHATIF_SEED } from "./outcomes.ts";
 import { SiteProbe, type WhatIfQuestion } from "./probe.ts";
 import type { LiveSite, SiteTarget } from "./site.ts";
 import { type AnswerOptions, answerOf, suggestionsFor, VERDICT_SEVERITY } from "./whatif.ts";
@@ -98,7 +98,7 @@ export function simulateRoll(
       unreached: names.slice(steps.length * parallel),
       duration_s: total < Infinity ? total : null,
     },
-    ...contextOf(site, questions, outcomes, acceptance.warnings),
+    ...answerContextOf(site, questions, outcomes, acceptance.warnings),
     ...(verdict !== "safe" && suggestionsFor(site, questions, raw, options)),
   };
 }
@@ -131,7 +131,7 @@ function largestParallel(
     if (size === given.roll.parallel) return given.verdict === "safe";
     const steps = stepsOf(targets, size);
     for (let seed = 0; seed < given.seeds; seed++) {
-      probe.begin(SEED, seed);
+      probe.begin(WHATIF_SEED, seed);
       let i = 0;
       for (const ofSeed of probe.roll(steps)) {
         const outcome = combinedOutcome(steps[i], [ofSeed]);

@@ -34,7 +34,7 @@ export interface SiteTarget {
  * A fact that a check found about a VM or pod. `messageSuffix` follows the VM's or pod's name in a message,
  * as in "has a local disk".
  */
-export interface CheckedFact {
+export interface InstanceCheckFinding {
   readonly check: CheckName;
   readonly messageSuffix: string;
 }
@@ -54,7 +54,7 @@ export interface SiteWorkload {
 }
 
 /** A disruption budget that selects a pod. */
-export interface SiteBudget {
+export interface SiteDisruptionBudget {
   readonly name: string;
   /**
    * A clause that says why the budget refuses an eviction. It is absent if the only reason is too few ready
@@ -73,13 +73,13 @@ export interface SiteQuota extends PodQuota {
 export interface SiteInstance {
   readonly name: string;
   readonly workload?: SiteWorkload;
-  readonly budgets?: readonly SiteBudget[];
+  readonly budgets?: readonly SiteDisruptionBudget[];
   /** Why the API server refuses to evict the pod, regardless of any disruption budget. */
-  readonly noEviction?: CheckedFact;
+  readonly noEviction?: InstanceCheckFinding;
   /** Why the pod is not replaced after it is deleted. */
-  readonly noSuccessor?: CheckedFact;
+  readonly noSuccessor?: InstanceCheckFinding;
   /** The data that is lost when the pod is deleted or the VM is stopped. */
-  readonly erases?: CheckedFact;
+  readonly erases?: InstanceCheckFinding;
   /** The nodes that cannot attach the volumes of the pod. */
   readonly outOfReach?: ReadonlySet<number>;
   /**
@@ -102,13 +102,13 @@ export interface SiteInstance {
    */
   readonly emptyDir?: "store" | "other";
   /** Why the VM cannot be live-migrated. */
-  readonly immovable?: CheckedFact;
+  readonly immovable?: InstanceCheckFinding;
   /** Why a drain restarts the VM instead of migrating it. */
-  readonly restarts?: CheckedFact;
+  readonly restarts?: InstanceCheckFinding;
   /** Set if a drain shuts the VM down for good. */
-  readonly stops?: CheckedFact;
+  readonly stops?: InstanceCheckFinding;
   /** Set if the VM stays down after its host has failed. */
-  readonly notRestarted?: CheckedFact;
+  readonly notRestarted?: InstanceCheckFinding;
   /**
    * True for an agent VM, which serves only its own host. Losing it together with that host does no further
    * harm.
@@ -172,7 +172,7 @@ export interface SiteClusterFacts {
 }
 
 /** A restriction that keeps some VMs off some hosts, such as a missing datastore. */
-export interface SiteLimit {
+export interface SiteHostExclusion {
   readonly check: CheckName;
   readonly refusal: HostRefusal;
   readonly instances: readonly number[];
@@ -188,7 +188,7 @@ export interface SiteLimit {
  * A set of hosts that tolerates only a limited number of its members being out of service, such as the hosts
  * that hold a volume's replicas.
  */
-export interface HostReserve<Host = number> {
+export interface HostLossLimit<Host = number> {
   readonly check: CheckName;
   readonly hosts: readonly Host[];
   /** The number of `hosts` that may be out of service. */
@@ -301,9 +301,9 @@ export interface LiveSite {
   readonly services: ReadonlyMap<number, string>;
   readonly gaps: readonly SiteGap[];
   readonly clusters: readonly SiteClusterFacts[];
-  readonly limits: readonly SiteLimit[];
+  readonly limits: readonly SiteHostExclusion[];
   readonly quotas: readonly SiteQuota[];
-  readonly reserves: readonly HostReserve[];
+  readonly reserves: readonly HostLossLimit[];
   readonly assumptions: readonly SiteAssumption[];
   readonly brokenStaticPods: readonly BrokenStaticPod[];
   /** True if a drain first migrates the VMs that fit on the fewest hosts. */
@@ -311,4 +311,4 @@ export interface LiveSite {
 }
 
 /** The name of the resource that models a node's pod limit. Every pod requests one unit of it. */
-export const POD_SLOT = "pods";
+export const POD_SLOT_RESOURCE = "pods";

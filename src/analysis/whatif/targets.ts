@@ -1,5 +1,5 @@
 /** Looks up the nodes, hosts, domains and datastores that a question names. */
-import { expectedOneOfText, nearest } from "../../text/nearest.ts";
+import { expectedOneOfText, mostSimilarName } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { LiveSite, SiteTarget } from "./site.ts";
 
@@ -40,7 +40,7 @@ export function targetNamed(site: LiveSite, name: string): SiteTarget {
     throw new UsageError(`${JSON.stringify(name)} is a list; repeat the flag for each name`);
   const names = new Set(targets.flatMap((target) => [target.name, ...target.aliases.slice(1)]));
   const near = Array.from({ length: NEAREST_MAX }).flatMap(() => {
-    const next = nearest(name.replace(NODE_PREFIX, ""), names);
+    const next = mostSimilarName(name.replace(NODE_PREFIX, ""), names);
     return next !== undefined && names.delete(next) ? next : [];
   });
   const hint =

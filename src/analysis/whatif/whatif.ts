@@ -8,9 +8,9 @@ import {
   type WhatIfVerdict,
 } from "./answer.ts";
 import { checkScopeOf, nextStepsOf } from "./checks.ts";
-import { type Outcome, verdictOf } from "./combine.ts";
-import { contextOf, unknownsOf } from "./context.ts";
-import { type OnProgress, type Outcomes, outcomesOf, seedCountFor } from "./outcomes.ts";
+import { type QuestionOutcome, verdictOf } from "./combine.ts";
+import { answerContextOf, unknownsOf } from "./context.ts";
+import { type ActualAndForcedOutcomes, type OnProgress, outcomesOf, seedCountFor } from "./outcomes.ts";
 import type { WhatIfQuestion } from "./probe.ts";
 import type { LiveSite } from "./site.ts";
 
@@ -35,7 +35,7 @@ export function answerQuestion(
   const answer = answerOf(site, question, outcome, options);
   return {
     ...answer,
-    ...contextOf(site, [question], [outcome], acceptance.warnings),
+    ...answerContextOf(site, [question], [outcome], acceptance.warnings),
     ...(answer.verdict !== "safe" && suggestionsFor(site, [question], outcomes, options)),
   };
 }
@@ -64,7 +64,7 @@ export function answerTable(site: LiveSite, options: AnswerOptions = {}): WhatIf
     const [drain, failure, reboot] = answers.slice(3 * i, 3 * i + 3);
     return { name, kind, drain, failure, reboot };
   });
-  return { rows: rows.sort(worstFirst), ...contextOf(site, questions, outcomes, acceptance.warnings) };
+  return { rows: rows.sort(worstFirst), ...answerContextOf(site, questions, outcomes, acceptance.warnings) };
 }
 
 /** Orders rows worst first: by their verdicts, and then by their numbers of unsafe findings. */
@@ -81,12 +81,12 @@ function worstFirst(a: Required<TableRow>, b: Required<TableRow>): number {
 
 /**
  * Builds the answer to one question from its outcome. The fields `already`, `checks` and `limits` are left
- * empty; `contextOf` supplies them.
+ * empty; `answerContextOf` supplies them.
  */
 export function answerOf(
   site: LiveSite,
   question: WhatIfQuestion,
-  outcome: Outcome,
+  outcome: QuestionOutcome,
   { strict }: AnswerOptions,
 ): WhatIfAnswer {
   const { drains, findings, workloads, seeds } = outcome;
@@ -113,7 +113,7 @@ export function answerOf(
 export function suggestionsFor(
   site: LiveSite,
   questions: readonly WhatIfQuestion[],
-  outcomes: Outcomes,
+  outcomes: ActualAndForcedOutcomes,
   options: AnswerOptions,
 ): Pick<WhatIfAnswer, "safe_with" | "next_steps"> {
   const flags = safeWithSuggestionFor(site, questions, outcomes, options);
@@ -128,7 +128,7 @@ export function suggestionsFor(
 function safeWithSuggestionFor(
   site: LiveSite,
   questions: readonly WhatIfQuestion[],
-  { actual, forced }: Outcomes,
+  { actual, forced }: ActualAndForcedOutcomes,
   options: AnswerOptions,
 ): Pick<WhatIfAnswer, "safe_with"> {
   const force = forced.length > 0;

@@ -1,4 +1,4 @@
-import { type CheckDefinition, UNSIMULATED } from "./definition.ts";
+import { type CheckDefinition, WHATIF_ONLY_TREATMENT } from "./definition.ts";
 
 /** The check shared by all platforms whose hosts can also run Ceph. */
 export const CEPH_CHECK: CheckDefinition = {
@@ -6,5 +6,5 @@ export const CEPH_CHECK: CheckDefinition = {
   requires: "If Ceph runs on these hosts, it keeps two copies of all data and a majority of its monitors.",
   input: "ceph osd tree",
   source: "ceph osd ok-to-stop, with the default size of 3 and min_size of 2",
-  simulation: UNSIMULATED,
+  simulation: WHATIF_ONLY_TREATMENT,
 };

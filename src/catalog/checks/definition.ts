@@ -17,7 +17,7 @@ export type CheckTreatment = "obeyed" | "momentary" | "gaps" | { readonly gap: s
  * The treatment of a check that only `whatif` applies. The import lists the affected VMs under the gap
  * "unsimulated-checks".
  */
-export const UNSIMULATED: CheckTreatment = { gap: "unsimulated-checks" };
+export const WHATIF_ONLY_TREATMENT: CheckTreatment = { gap: "unsimulated-checks" };
 
 export interface CheckDefinition {
   /** What the check is about, as a short noun phrase such as "CD drives". */

@@ -1,6 +1,6 @@
 /** The checks of KubeVirt and Harvester. Each input is the `kubectl get` command that supplies the data. */
 import { CEPH_CHECK } from "./ceph.ts";
-import { type CheckTable, UNSIMULATED } from "./definition.ts";
+import { type CheckTable, WHATIF_ONLY_TREATMENT } from "./definition.ts";
 
 const MIGRATION = "kubevirt, watch/migration/migration.go";
 const NODE_DRAIN = "harvester, nodedrain_controller.go";
@@ -21,7 +21,7 @@ export const KUBEVIRT_CHECKS = {
       requires: "The nodes' other pods pass the checks of Kubernetes, and leave room for the VMs.",
       input: "kubectl get po",
       source: "kube-scheduler, NodeResourcesFit",
-      simulation: UNSIMULATED,
+      simulation: WHATIF_ONLY_TREATMENT,
     },
     quotas: {
       topic: "quotas",
@@ -130,7 +130,7 @@ export const HARVESTER_CHECKS = {
       requires: "The label harvesterhci.io/maintain-mode-strategy does not shut the VM down.",
       input: "kubectl get vmi",
       source: NODE_DRAIN,
-      simulation: UNSIMULATED,
+      simulation: WHATIF_ONLY_TREATMENT,
       isDrainOnly: true,
     },
     media: {
@@ -138,7 +138,7 @@ export const HARVESTER_CHECKS = {
       requires: "The VM has no CD drive or container disk, which Harvester refuses before release 1.8.",
       input: "kubectl get vmi",
       source: `${NODE_DRAIN}, FindNonMigratableVMS`,
-      simulation: UNSIMULATED,
+      simulation: WHATIF_ONLY_TREATMENT,
       isDrainOnly: true,
     },
   },

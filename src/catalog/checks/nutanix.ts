@@ -1,5 +1,5 @@
 /** The checks of Nutanix AHV. Sources in camel case are fields of the v4 API. */
-import { type CheckTable, UNSIMULATED } from "./definition.ts";
+import { type CheckTable, WHATIF_ONLY_TREATMENT } from "./definition.ts";
 
 const VMS = "/ahv/config/vms";
 const HOSTS = "/config/hosts";
@@ -27,7 +27,7 @@ export const NUTANIX_CHECKS = {
       requires: "The answer says when an agent VM is powered off with its host.",
       input: VMS,
       source: "isAgentVm",
-      simulation: UNSIMULATED,
+      simulation: WHATIF_ONLY_TREATMENT,
     },
     capacity: {
       topic: "capacity",

@@ -1,5 +1,5 @@
 /** The checks of vSphere. Sources in camel case are faults and properties of the vSphere API. */
-import { type CheckTable, UNSIMULATED } from "./definition.ts";
+import { type CheckTable, WHATIF_ONLY_TREATMENT } from "./definition.ts";
 
 const RESOURCE_MANAGEMENT = "vSphere Resource Management 8.0, GUID-8F705E83";
 
@@ -78,7 +78,7 @@ export const VSPHERE_CHECKS = {
       requires: "No USB device of a host is connected to the VM.",
       input: "vUSB",
       source: "vSphere VM Administration 7.0, GUID-6D2A3FFF",
-      simulation: UNSIMULATED,
+      simulation: WHATIF_ONLY_TREATMENT,
       isDrainOnly: true,
     },
     uplinks: {

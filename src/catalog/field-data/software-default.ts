@@ -106,7 +106,7 @@ export const softwareDefault: FieldData = {
  * The default time to roll back a bad change that updates only Deployments. It replaces the repair time from
  * the field data.
  */
-export const DEPLOYMENT_ROLLBACK = assumed(
+export const DEPLOYMENT_ROLLBACK_TIME = assumed(
   { median: "10m", p95: "1h" },
   "software-default: a responder finds the bad release of a Deployment, and runs kubectl rollout undo",
   TIME_GUESSED,

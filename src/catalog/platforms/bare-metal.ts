@@ -7,16 +7,16 @@
 import { assumed, sourced } from "../sourced-default.ts";
 import { ROOK } from "./ceph.ts";
 import { DISK_TIMEOUT } from "./disk-timeout.ts";
-import { GRACE_PERIOD, healthCheck, NODE_CONTROLLER_DEFAULTS } from "./kubevirt.ts";
+import { NODE_CONTROLLER_DEFAULTS, NODE_GRACE_PERIOD_OPTION, nodeHealthCheckOptions } from "./kubevirt.ts";
 import type { Platform } from "./platform.ts";
 import {
-  DEMAND,
-  GUEST,
+  DEFAULT_CPU_DEMAND,
+  GUEST_DEFAULTS,
+  HOST_PATCHING_DEFAULTS,
   NO_BALANCING,
-  PATCHING,
   RECOVERY_BY_RESPONDERS,
   RESPONDER_TIMES,
-  SERVER,
+  SERVER_DEFAULTS,
   WAIT_FOR_HOST_RECOVERY,
 } from "./server.ts";
 
@@ -34,15 +34,15 @@ export const bareMetal: Platform = {
   name: "bare-metal",
   title: "Kubernetes on bare metal (Talos, MAAS)",
   cluster: {
-    demand: DEMAND,
+    demand: DEFAULT_CPU_DEMAND,
     storage: sourced("empty", "nodes use local disks, so a replacement node starts empty"),
     overcommit: { cpu: sourced(1, "one node per host"), memory: sourced(1, "one node per host") },
   },
-  hosts: SERVER,
+  hosts: SERVER_DEFAULTS,
   // On bare metal, an instance stands for the node that runs directly on a host. Its failures are modeled on
   // the host, so the instance has no failure modes.
   instances: {
-    start: GUEST.start,
+    start: GUEST_DEFAULTS.start,
     dirtyRate: sourced("0B/s", "bare-metal nodes do not migrate"),
     failures: {},
   },
@@ -55,10 +55,10 @@ export const bareMetal: Platform = {
       ...RESPONDER_TIMES,
     },
     maintenance: {
-      work: PATCHING.work,
+      work: HOST_PATCHING_DEFAULTS.work,
       whenBlocked: sourced("power-off", "a node cannot migrate, so it is drained and rebooted with its host"),
-      retryAfter: PATCHING.retryAfter,
-      pauseWhenDegraded: PATCHING.pauseWhenDegraded,
+      retryAfter: HOST_PATCHING_DEFAULTS.retryAfter,
+      pauseWhenDegraded: HOST_PATCHING_DEFAULTS.pauseWhenDegraded,
     },
   },
   recovery: {
@@ -76,7 +76,7 @@ export const bareMetal: Platform = {
         fencing: assumed("10s..60s", "duration of an IPMI power-off"),
         whenSilent: sourced("fence", `${MACHINE_HEALTH_CHECK}: the machine is deleted and powered off`),
       },
-      settings: healthCheck(
+      settings: nodeHealthCheckOptions(
         "replaced",
         sourced("300s", `${MACHINE_HEALTH_CHECK}: the Ready condition is Unknown for 300 s in the example`),
         sourced("60%", `${MACHINE_HEALTH_CHECK}: maxUnhealthy is 40 % in the example`),
@@ -85,5 +85,5 @@ export const bareMetal: Platform = {
   },
   rebalancing: NO_BALANCING,
   storage: { ceph: ROOK },
-  options: { "node-monitor-grace-period": GRACE_PERIOD },
+  options: { "node-monitor-grace-period": NODE_GRACE_PERIOD_OPTION },
 };

@@ -9,11 +9,11 @@
 import { assumed, sourced } from "../sourced-default.ts";
 import { RKE2_TIMEOUTS } from "./etcd.ts";
 import {
+  AUTOMATIC_RECOVERY_METHODS,
   ETCD_MANAGEMENT_PLANE,
-  FENCING,
   kubevirt,
   MANUAL_RECOVERY,
-  maxPods,
+  maxPodsOption,
   memoryOverhead,
   NO_RESTART,
   notReadyTimeoutOption,
@@ -69,7 +69,10 @@ export const harvester: Platform = {
       ),
     },
   },
-  options: { ...kubevirt.options, maxPods: maxPods(sourced(200, "harvester-installer pull request 485")) },
+  options: {
+    ...kubevirt.options,
+    maxPods: maxPodsOption(sourced(200, "harvester-installer pull request 485")),
+  },
   recovery: {
     "force-reset": {
       does: "Harvester restarts the VMs of a failed or unreachable node on other nodes after about 4 min.",
@@ -85,7 +88,7 @@ export const harvester: Platform = {
       },
     },
     none: NO_RESTART,
-    ...FENCING,
+    ...AUTOMATIC_RECOVERY_METHODS,
     people: MANUAL_RECOVERY,
   },
   storage: { longhorn: LONGHORN },

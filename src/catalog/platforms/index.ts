@@ -13,13 +13,13 @@ import type { Platform } from "./platform.ts";
 import { proxmox } from "./proxmox.ts";
 import { vsphere } from "./vsphere.ts";
 
-export type { Choice, Choices, Options, Platform } from "./platform.ts";
+export type { Platform, PlatformMethod, PlatformMethods, PlatformOptions } from "./platform.ts";
 
 /**
  * The platforms whose instances are VMs or physical machines rather than pods. A scenario can switch between
  * them by changing one key.
  */
-export const PLATFORMS: readonly Platform[] = [
+export const MACHINE_PLATFORMS: readonly Platform[] = [
   vsphere,
   openstack,
   kubevirt,
@@ -33,7 +33,7 @@ export const PLATFORMS: readonly Platform[] = [
   plain,
 ];
 
-export const PLATFORM_NAMES = PLATFORMS.map(({ name }) => name);
+export const MACHINE_PLATFORM_NAMES = MACHINE_PLATFORMS.map(({ name }) => name);
 
 /** Every platform that a cluster can name, including Kubernetes, whose instances are pods. */
-export const ALL_PLATFORMS: readonly Platform[] = [...PLATFORMS, kubernetes];
+export const ALL_PLATFORMS: readonly Platform[] = [...MACHINE_PLATFORMS, kubernetes];

@@ -6,7 +6,7 @@ import { RATE_EXTRAPOLATED, TIME_OF_AUTOMATIC_STEP } from "../plausible-ranges.t
 import { assumed, sourced } from "../sourced-default.ts";
 import { bareMetal } from "./bare-metal.ts";
 import type { Platform } from "./platform.ts";
-import { DEMAND, RESPONDER_TIMES, WAIT_FOR_HOST_RECOVERY } from "./server.ts";
+import { DEFAULT_CPU_DEMAND, RESPONDER_TIMES, WAIT_FOR_HOST_RECOVERY } from "./server.ts";
 
 const MACHINE = "typical developer machine";
 
@@ -15,7 +15,7 @@ export const kind: Platform = {
   name: "kind",
   title: "Kind: Kubernetes in containers on one machine",
   cluster: {
-    demand: DEMAND,
+    demand: DEFAULT_CPU_DEMAND,
     storage: sourced("local", "kind quick start: nodes are containers with disks on the machine"),
   },
   hosts: {

@@ -6,24 +6,30 @@
  */
 import { assumed, type SourcedDefault, sourced } from "../sourced-default.ts";
 import { ROOK } from "./ceph.ts";
-import { GRACE_PERIOD, maxPods, NODE_CONTROLLER_DEFAULTS } from "./kubevirt.ts";
+import { maxPodsOption, NODE_CONTROLLER_DEFAULTS, NODE_GRACE_PERIOD_OPTION } from "./kubevirt.ts";
 import { LONGHORN } from "./longhorn.ts";
-import { type Option, option, type Platform } from "./platform.ts";
-import { NO_BALANCING, PATCHING, RECOVERY_BY_RESPONDERS, RESPONDER_TIMES, SERVER } from "./server.ts";
+import { option, type Platform, type PlatformOption } from "./platform.ts";
+import {
+  HOST_PATCHING_DEFAULTS,
+  NO_BALANCING,
+  RECOVERY_BY_RESPONDERS,
+  RESPONDER_TIMES,
+  SERVER_DEFAULTS,
+} from "./server.ts";
 
 const HEALTH_CHECK = "Cluster API book, MachineHealthCheck";
 const SMALL_POD = "a small service; set the pod's real requests";
 const VOLUME_STEP = "a fast CSI driver; measure yours from the events of a pod that moves";
 
 /** Returns an option that sets no policy, because the scenario compiler reads it directly by name. */
-const plainOption = (otherwise: SourcedDefault, meaning: string): Option =>
+const plainOption = (otherwise: SourcedDefault, meaning: string): PlatformOption =>
   option(otherwise, meaning, () => ({}));
 
 export const kubernetes: Platform = {
   name: "kubernetes",
   title: "Kubernetes workloads (pods)",
   cluster: { storage: sourced("empty", "a pod has no persistent volume unless it claims one") },
-  hosts: SERVER,
+  hosts: SERVER_DEFAULTS,
   instances: {
     cpu: assumed(0.1, SMALL_POD),
     memory: assumed("128MiB", SMALL_POD),
@@ -40,9 +46,9 @@ export const kubernetes: Platform = {
       operator: RESPONDER_TIMES.operator,
     },
     maintenance: {
-      work: PATCHING.work,
+      work: HOST_PATCHING_DEFAULTS.work,
       whenBlocked: sourced("wait", "kubectl drain retries a refused eviction until its timeout"),
-      pauseWhenDegraded: PATCHING.pauseWhenDegraded,
+      pauseWhenDegraded: HOST_PATCHING_DEFAULTS.pauseWhenDegraded,
     },
   },
   recovery: {
@@ -91,8 +97,8 @@ export const kubernetes: Platform = {
   rebalancing: NO_BALANCING,
   storage: { ceph: ROOK, longhorn: LONGHORN },
   options: {
-    "node-monitor-grace-period": GRACE_PERIOD,
-    maxPods: maxPods(sourced(110, "Kubernetes docs, kubelet configuration: maxPods")),
+    "node-monitor-grace-period": NODE_GRACE_PERIOD_OPTION,
+    maxPods: maxPodsOption(sourced(110, "Kubernetes docs, kubelet configuration: maxPods")),
     drainTimeout: plainOption(
       sourced("0s", "kubectl drain --timeout: the default of 0 means no limit"),
       "time after which a drain for planned work is given up; `0s` means never",

@@ -13,22 +13,22 @@ import { ROOK } from "./ceph.ts";
 import { DISK_TIMEOUT } from "./disk-timeout.ts";
 import { LONGHORN } from "./longhorn.ts";
 import {
-  type Choice,
-  type Choices,
-  type Management,
-  type Option,
-  type Options,
+  type ManagementPlaneDefaults,
   option,
   type Platform,
-  type Policies,
+  type PlatformMethod,
+  type PlatformMethods,
+  type PlatformOption,
+  type PlatformOptions,
+  type PolicyDefaults,
 } from "./platform.ts";
 import { LIBVIRT_MIGRATION, timeoutPerGib } from "./qemu.ts";
 import {
-  guestCheck,
-  HYPERVISOR,
+  guestHealthCheckOption,
+  HOST_PATCHING_DEFAULTS,
+  HYPERVISOR_DEFAULTS,
   MIGRATION_CPU_CORES,
   noRecovery,
-  PATCHING,
   RECOVERY_BY_RESPONDERS,
   RESPONDER_TIMES,
 } from "./server.ts";
@@ -64,7 +64,7 @@ const BACKOFF =
 const notReady = (grace: number, later = 0) => `${grace - 10 + later}s..${grace + 5 + later}s`;
 
 /** The option `node-monitor-grace-period` of the Kubernetes controller manager. */
-export const GRACE_PERIOD = option(
+export const NODE_GRACE_PERIOD_OPTION = option(
   sourced("50s", "kubernetes issues 121793, 127352; node-monitor-period 5 s"),
   "time without a lease renewal after which a node is NotReady",
   (grace: number) => ({ recovery: { deadAfter: notReady(grace), nodeGrace: `${grace}s` } }),
@@ -83,7 +83,11 @@ export const notReadyTimeoutOption = (otherwise: SourcedDefault, meaning: string
  * Returns the options of a node health check. `action` describes what happens to an unhealthy node, such as
  * "fenced".
  */
-export const healthCheck = (action: string, after: SourcedDefault, minHealthy: SourcedDefault): Options => ({
+export const nodeHealthCheckOptions = (
+  action: string,
+  after: SourcedDefault,
+  minHealthy: SourcedDefault,
+): PlatformOptions => ({
   after: notReadyTimeoutOption(after, `how long a node must be NotReady before it is ${action}`),
   minHealthy: option(
     minHealthy,
@@ -92,7 +96,7 @@ export const healthCheck = (action: string, after: SourcedDefault, minHealthy: S
   ),
 });
 
-const HEALTH_CHECK = healthCheck(
+const HEALTH_CHECK = nodeHealthCheckOptions(
   "fenced",
   sourced("300s", `${NODE_HEALTH_CHECK}: the Ready condition is Unknown for 300 s`),
   sourced("51%", "medik8s/node-healthcheck-operator, config/samples: minHealthy"),
@@ -125,14 +129,18 @@ export const PAGE_TABLE_SHARE = 1 / 512;
  * overhead, and `source` is the citation for that factor. `hasRequest` is true if the platform gives each VM
  * a memory request.
  */
-export const memoryOverhead = (ratio: number, source: string, hasRequest = false): Policies["placement"] => ({
+export const memoryOverhead = (
+  ratio: number,
+  source: string,
+  hasRequest = false,
+): PolicyDefaults["placement"] => ({
   overhead: sourced(`${ratio && (260 * ratio + CONSOLE_MIB).toFixed(1)}MiB`, source),
   overheadPerCpu: sourced(`${8 * ratio}MiB`, source),
   overheadShare: sourced(`${hasRequest ? 100 * ratio * PAGE_TABLE_SHARE : 0}%`, source),
 });
 
 /** Returns the option for the kubelet's limit on pods, with the default `otherwise`. */
-export const maxPods = (otherwise: SourcedDefault): Option =>
+export const maxPodsOption = (otherwise: SourcedDefault): PlatformOption =>
   option(
     otherwise,
     "maximum number of instances on a node; subtract the system pods",
@@ -145,7 +153,7 @@ export const maxPods = (otherwise: SourcedDefault): Option =>
  * The automatic recovery methods of KubeVirt: self-remediation, fence agents, and the rescheduling of
  * stateless pods without fencing.
  */
-export const FENCING: Choices = {
+export const AUTOMATIC_RECOVERY_METHODS: PlatformMethods = {
   "self-remediation": {
     does: "A failed or unreachable node reboots itself, and its VMs restart on other nodes after about 9 min.",
     recovery: {
@@ -241,20 +249,20 @@ export const MANUAL_RECOVERY = {
 const RUN_STRATEGIES = "kubevirt, pkg/virt-controller/watch/vm/vm.go syncRunStrategy";
 
 /** The recovery of a VM whose run strategy is Manual or Once. */
-const MANUAL_RUN_STRATEGY: Choice = {
+const MANUAL_RUN_STRATEGY: PlatformMethod = {
   does: "Responders start the VM after every stop, as with the run strategies Manual and Once.",
   recovery: { ...RECOVERY_BY_RESPONDERS.recovery, restartsShutDown: sourced(false, RUN_STRATEGIES) },
   settings: noRecovery(RUN_STRATEGIES).settings,
 };
 
 /** The time after which operators stop a descheduler that keeps evicting the same instances. */
-export const EVICTION_LOOP_LIMIT = assumed(
+export const EVICTION_LOOP_TIME_LIMIT = assumed(
   "1d",
   "operators notice an eviction loop within a day and exempt its instances from the descheduler",
 );
 
 /** The management plane of KubeVirt: an etcd quorum on controller hosts that run no VMs. */
-export const ETCD_MANAGEMENT_PLANE: Management = {
+export const ETCD_MANAGEMENT_PLANE: ManagementPlaneDefaults = {
   controllers: "apart",
   quorum: { "platform-etcd": "Kubernetes stores its state in etcd on three hosts" },
 };
@@ -262,9 +270,9 @@ export const ETCD_MANAGEMENT_PLANE: Management = {
 export const kubevirt: Platform = {
   name: "kubevirt",
   title: "KubeVirt on Kubernetes",
-  ...HYPERVISOR,
+  ...HYPERVISOR_DEFAULTS,
   cluster: {
-    ...HYPERVISOR.cluster,
+    ...HYPERVISOR_DEFAULTS.cluster,
     storage: sourced("shared", "CSI persistent volumes are reachable from all nodes"),
     eviction: sourced(
       "restart",
@@ -276,7 +284,7 @@ export const kubevirt: Platform = {
     },
   },
   hosts: {
-    ...HYPERVISOR.hosts,
+    ...HYPERVISOR_DEFAULTS.hosts,
     reserved: {
       cpu: assumed(1, "reserved for the operating system, the kubelet and virt-handler"),
       memory: sourced("6GB", "reference figures: 4 GB for OS and Kubernetes, 2 GB for KubeVirt"),
@@ -349,7 +357,7 @@ export const kubevirt: Platform = {
       countsWholeGigabytes: sourced(true, DATA_SIZE),
     },
     maintenance: {
-      ...PATCHING,
+      ...HOST_PATCHING_DEFAULTS,
       whenBlocked: sourced("wait", "a VM's pod disruption budget blocks the drain until the VM has migrated"),
       retryAfter: assumed("5m", "virt-controller backs off after each failed migration"),
       firstRetryAfter: sourced(
@@ -362,7 +370,7 @@ export const kubevirt: Platform = {
   recovery: {
     people: MANUAL_RECOVERY,
     none: NO_RESTART,
-    ...FENCING,
+    ...AUTOMATIC_RECOVERY_METHODS,
   },
   manualGroupRecovery: MANUAL_RUN_STRATEGY,
   rebalancing: {
@@ -375,7 +383,7 @@ export const kubevirt: Platform = {
         interval: sourced("2m", "descheduler chart 0.36, values.yaml: schedule"),
         podsPerHost: sourced(110, "descheduler chart 0.36: the thresholds also count pods; kubelet maxPods"),
         repairsRules: sourced(true, "descheduler chart 0.36: evicts pods that violate required rules"),
-        loopLimit: EVICTION_LOOP_LIMIT,
+        loopLimit: EVICTION_LOOP_TIME_LIMIT,
         stability: assumed("1h", "a migration must pay off within this period of stable load"),
         migrationCpu: MIGRATION_CPU_CORES,
         movesPerRun: sourced(
@@ -404,8 +412,8 @@ export const kubevirt: Platform = {
   },
   storage: { ceph: ROOK, longhorn: LONGHORN },
   options: {
-    [GRACE]: GRACE_PERIOD,
-    maxPods: maxPods(sourced(110, "Kubernetes docs, kubelet configuration: maxPods")),
+    [GRACE]: NODE_GRACE_PERIOD_OPTION,
+    maxPods: maxPodsOption(sourced(110, "Kubernetes docs, kubelet configuration: maxPods")),
     parallelMigrationsPerCluster: option(
       sourced(5, `${VIRT_CONFIG} ParallelMigrationsPerClusterDefault`),
       "maximum number of concurrent migrations in the cluster",
@@ -448,7 +456,7 @@ export const kubevirt: Platform = {
       ),
       type: "rate",
     },
-    livenessProbe: guestCheck(
+    livenessProbe: guestHealthCheckOption(
       "kubevirt, api/core/v1/defaults.go: no probe by default; a probe has a 10 s period, a 1 s timeout and a threshold of 3 failures",
       "21s..31s",
     ),

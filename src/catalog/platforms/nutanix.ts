@@ -15,10 +15,10 @@ import type { Platform } from "./platform.ts";
 import { QEMU_MIGRATION } from "./qemu.ts";
 import {
   BACKUP_RESTORE_TIME,
-  HYPERVISOR,
+  HOST_PATCHING_DEFAULTS,
+  HYPERVISOR_DEFAULTS,
   MIGRATION_CPU_CORES,
   noRecovery,
-  PATCHING,
   RECOVERY_BY_RESPONDERS,
   RESPONDER_TIMES,
 } from "./server.ts";
@@ -41,9 +41,9 @@ const NO_RESTART = noRecovery("VMs start with their host", true, assumed);
 export const nutanix: Platform = {
   name: "nutanix",
   title: "Nutanix AHV",
-  ...HYPERVISOR,
+  ...HYPERVISOR_DEFAULTS,
   cluster: {
-    ...HYPERVISOR.cluster,
+    ...HYPERVISOR_DEFAULTS.cluster,
     storage: sourced("aos", `${BIBLE}: the disks of all hosts form one datastore that every host can reach`),
     overcommit: {
       cpu: sourced("unlimited", `${COMMUNITY_HA}: only memory is counted`),
@@ -51,7 +51,7 @@ export const nutanix: Platform = {
     },
   },
   hosts: {
-    ...HYPERVISOR.hosts,
+    ...HYPERVISOR_DEFAULTS.hosts,
     reserved: {
       cpu: assumed(8, "the controller VM and AHV use 8 vCPUs or more"),
       memory: assumed("32GB", "the controller VM and AHV use 20 to 32 GB or more"),
@@ -88,7 +88,7 @@ export const nutanix: Platform = {
       ),
     },
     maintenance: {
-      ...PATCHING,
+      ...HOST_PATCHING_DEFAULTS,
       whenBlocked: sourced("power-off", "AHV best practices: maintenance powers off VMs that cannot migrate"),
       pauseWhenDegraded: sourced(true, CHECKS),
       stopsWhenBlocked: sourced(true, `${UPGRADES}: the upgrade stops at the first problem`),

@@ -4,7 +4,7 @@
  * agents).
  */
 import { assumed, sourced } from "../sourced-default.ts";
-import { EVICTION_LOOP_LIMIT, GRACE_PERIOD, kubevirt, maxPods } from "./kubevirt.ts";
+import { EVICTION_LOOP_TIME_LIMIT, kubevirt, maxPodsOption, NODE_GRACE_PERIOD_OPTION } from "./kubevirt.ts";
 import { option, type Platform } from "./platform.ts";
 import { MIGRATION_CPU_CORES } from "./server.ts";
 
@@ -51,7 +51,7 @@ export const openshift: Platform = {
         enabled: sourced(true, DESCHEDULER),
         strategy: sourced("above-mean", `${DESCHEDULER}: acts on each host whose load is far above the mean`),
         deviation: sourced("10%", `${DESCHEDULER}, devDeviationThresholds: 10 points above the mean`),
-        loopLimit: EVICTION_LOOP_LIMIT,
+        loopLimit: EVICTION_LOOP_TIME_LIMIT,
         interval: sourced("30s", `${DESCHEDULER}, deschedulingIntervalSeconds in the manual's example`),
         stability: assumed("1h", "a migration must pay off within this period of stable load"),
         migrationCpu: MIGRATION_CPU_CORES,
@@ -76,9 +76,9 @@ export const openshift: Platform = {
     // OpenShift 4.20 uses KubeVirt's migration defaults. HyperConverged 1.19 changes them to 20 s per GiB and
     // one migration per node.
     ...kubevirt.options,
-    maxPods: maxPods(sourced(250, "OpenShift docs, managing the maximum number of pods per node")),
+    maxPods: maxPodsOption(sourced(250, "OpenShift docs, managing the maximum number of pods per node")),
     "node-monitor-grace-period": {
-      ...GRACE_PERIOD,
+      ...NODE_GRACE_PERIOD_OPTION,
       otherwise: sourced("40s", "OpenShift 4.20, worker latency profile Default"),
     },
   },

@@ -11,13 +11,13 @@
 import { assumed, sourced } from "../sourced-default.ts";
 import { cephDatastore, NOOUT_REBUILD_DELAY } from "./ceph.ts";
 import { DISK_TIMEOUT } from "./disk-timeout.ts";
-import { type Choices, option, type Platform } from "./platform.ts";
+import { option, type Platform, type PlatformMethods } from "./platform.ts";
 import { LIBVIRT_MIGRATION, timeoutPerGib } from "./qemu.ts";
 import {
-  HYPERVISOR,
+  HOST_PATCHING_DEFAULTS,
+  HYPERVISOR_DEFAULTS,
   MIGRATION_CPU_CORES,
   noRecovery,
-  PATCHING,
   RECOVERY_BY_RESPONDERS,
   RESPONDER_TIMES,
 } from "./server.ts";
@@ -35,7 +35,7 @@ const WATCHER = "watcher/decision_engine/strategy/strategies";
 /** Masakari as kolla-ansible deploys it: nothing is fenced, and only the controllers vote in Pacemaker. */
 const UNFENCED = { fencingNeedsPower: false, fencing: "0s", whenSilent: "evacuate", minHealthy: "0%" };
 
-const RECOVERY: Choices = {
+const RECOVERY: PlatformMethods = {
   // Manual evacuation is the default, because OpenStack does not evacuate a failed host by itself, and real
   // operators would not wait a day for its repair.
   people: {
@@ -113,9 +113,9 @@ const RECOVERY: Choices = {
 export const openstack: Platform = {
   name: "openstack",
   title: "OpenStack with KVM and Ceph",
-  ...HYPERVISOR,
+  ...HYPERVISOR_DEFAULTS,
   cluster: {
-    ...HYPERVISOR.cluster,
+    ...HYPERVISOR_DEFAULTS.cluster,
     storage: sourced(
       "shared",
       `${EVACUATE}: evacuation preserves volumes and shared storage, but not local disks`,
@@ -129,7 +129,7 @@ export const openstack: Platform = {
     },
   },
   hosts: {
-    ...HYPERVISOR.hosts,
+    ...HYPERVISOR_DEFAULTS.hosts,
     reserved: { memory: sourced("512MiB", `${COMPUTE} reserved_host_memory_mb`) },
   },
   policies: {
@@ -192,7 +192,7 @@ export const openstack: Platform = {
       whenNotConverging: sourced("go-on", `${LIBVIRT} live_migration_permit_auto_converge false`),
       timeoutLeastMemory: sourced("2GiB", `${LIBVIRT} live_migration_completion_timeout: at least 2 GiB`),
     },
-    maintenance: PATCHING,
+    maintenance: HOST_PATCHING_DEFAULTS,
   },
   recovery: RECOVERY,
   rebalancing: {

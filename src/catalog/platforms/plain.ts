@@ -4,7 +4,12 @@
  */
 import { assumed, sourced } from "../sourced-default.ts";
 import type { Platform } from "./platform.ts";
-import { NO_BALANCING, PATCHING, RECOVERY_BY_RESPONDERS, WAIT_FOR_HOST_RECOVERY } from "./server.ts";
+import {
+  HOST_PATCHING_DEFAULTS,
+  NO_BALANCING,
+  RECOVERY_BY_RESPONDERS,
+  WAIT_FOR_HOST_RECOVERY,
+} from "./server.ts";
 
 const SIZE = "placeholder; the plain platform does not require sizes";
 const DETECTION = assumed("primary", "responders are alerted as long as any host is up");
@@ -31,7 +36,7 @@ export const plain: Platform = {
     start: sourced("0s", NO_DELAY),
     failures: {},
   },
-  policies: { maintenance: { pauseWhenDegraded: PATCHING.pauseWhenDegraded } },
+  policies: { maintenance: { pauseWhenDegraded: HOST_PATCHING_DEFAULTS.pauseWhenDegraded } },
   recovery: {
     none: WAIT_FOR_HOST_RECOVERY,
     people: {

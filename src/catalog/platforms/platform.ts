@@ -47,10 +47,10 @@ type PartialPolicies<T> = {
  * Default values for some of the parameters that control the simulated platform's behavior. Each value cites
  * where it comes from.
  */
-export type Policies = PartialPolicies<SourcedDefault>;
+export type PolicyDefaults = PartialPolicies<SourcedDefault>;
 
 /** A product option that a scenario can set, under the name that the product uses for it. */
-export interface Option {
+export interface PlatformOption {
   readonly meaning: string;
   /**
    * The product's default. Its value also determines the option's type, such as a duration, number or
@@ -78,20 +78,20 @@ export interface Option {
   ) => PartialPolicies<DefaultValue>;
 }
 
-export type Options = Readonly<Record<string, Option>>;
+export type PlatformOptions = Readonly<Record<string, PlatformOption>>;
 
 /** A recovery or rebalancing method that a scenario can select, with the engine policies that it implies. */
-export interface Choice extends Policies {
+export interface PlatformMethod extends PolicyDefaults {
   /** One sentence that describes what this recovery or rebalancing method does. */
   readonly does: string;
-  readonly settings?: Options;
+  readonly settings?: PlatformOptions;
 }
 
 /**
  * The available recovery or rebalancing methods, keyed by their names in a scenario. The first is the
  * default.
  */
-export type Choices = Readonly<Record<string, Choice>>;
+export type PlatformMethods = Readonly<Record<string, PlatformMethod>>;
 
 /**
  * How the quorum votes of a stretched datastore change after one of its two sites is lost. See `Arbitration`.
@@ -107,7 +107,7 @@ export interface StretchRules {
 }
 
 /** A datastore that is replicated on the hosts of a cluster, with the engine policies that it implies. */
-export interface PlatformDatastore extends Pick<Policies, "store" | "recovery"> {
+export interface PlatformDatastore extends Pick<PolicyDefaults, "store" | "recovery"> {
   readonly does: string;
   /** The default number of data replicas. */
   readonly copies: SourcedDefault;
@@ -131,7 +131,7 @@ export interface PlatformDatastore extends Pick<Policies, "store" | "recovery"> 
 /**
  * A platform's built-in management plane. It is added to every cluster that does not specify `management`.
  */
-export interface Management {
+export interface ManagementPlaneDefaults {
   /** True if all clusters of this platform share one management plane. */
   readonly isShared?: true;
   /**
@@ -167,23 +167,23 @@ export interface Platform {
   readonly cluster: DefaultTree;
   readonly hosts: DefaultTree;
   readonly instances: DefaultTree;
-  readonly policies: Policies;
+  readonly policies: PolicyDefaults;
   /**
    * The policies that override the platform's usual ones if any host's migration network is slower than 10
    * Gb/s.
    */
-  readonly onSlowNetwork?: Policies;
-  readonly recovery: Choices;
+  readonly onSlowNetwork?: PolicyDefaults;
+  readonly recovery: PlatformMethods;
   /**
    * The manual recovery method (`people`) to use when a single instance group selects it. By default, the
    * group uses the cluster's `recovery.people`.
    */
-  readonly manualGroupRecovery?: Choice;
-  readonly rebalancing: Choices;
+  readonly manualGroupRecovery?: PlatformMethod;
+  readonly rebalancing: PlatformMethods;
   readonly storage: Readonly<Record<string, PlatformDatastore>>;
   /** The platform-wide options that administrators tune, under the names that the product uses. */
-  readonly options: Options;
-  readonly management?: Management;
+  readonly options: PlatformOptions;
+  readonly management?: ManagementPlaneDefaults;
 }
 
 /** Creates a configurable option for a platform or for one of its recovery or rebalancing methods. */
@@ -196,6 +196,6 @@ export function option<T extends number | string | boolean>(
     isWritten?: boolean,
   ) => PartialPolicies<DefaultValue>,
   words?: readonly string[],
-): Option {
+): PlatformOption {
   return { meaning, otherwise, sets, ...(words && { words }) };
 }

@@ -14,11 +14,11 @@ import { DISK_TIMEOUT } from "./disk-timeout.ts";
 import { option, type Platform } from "./platform.ts";
 import { QEMU_MIGRATION } from "./qemu.ts";
 import {
-  guestCheck,
-  HYPERVISOR,
+  guestHealthCheckOption,
+  HOST_PATCHING_DEFAULTS,
+  HYPERVISOR_DEFAULTS,
   MIGRATION_CPU_CORES,
   noRecovery,
-  PATCHING,
   RECOVERY_BY_RESPONDERS,
   RESPONDER_TIMES,
 } from "./server.ts";
@@ -37,10 +37,13 @@ const DETECTION = sourced(
 export const proxmox: Platform = {
   name: "proxmox",
   title: "Proxmox VE with its HA manager",
-  ...HYPERVISOR,
-  cluster: { ...HYPERVISOR.cluster, storage: sourced("shared", `${DOCS}, requirements: shared storage`) },
+  ...HYPERVISOR_DEFAULTS,
+  cluster: {
+    ...HYPERVISOR_DEFAULTS.cluster,
+    storage: sourced("shared", `${DOCS}, requirements: shared storage`),
+  },
   hosts: {
-    ...HYPERVISOR.hosts,
+    ...HYPERVISOR_DEFAULTS.hosts,
     reserved: {
       memory: sourced("2GiB", "pve-docs/pve-installation.adoc: at least 2 GB for the OS and its services"),
     },
@@ -89,7 +92,7 @@ export const proxmox: Platform = {
       whenNotConverging: sourced("throttle", "qemu-server QMPHelpers, set_migration_caps: auto-converge 1"),
     },
     maintenance: {
-      ...PATCHING,
+      ...HOST_PATCHING_DEFAULTS,
       whenBlocked: sourced("wait", `${DOCS}, maintenance mode: waits until all active services have moved`),
     },
   },
@@ -175,7 +178,7 @@ export const proxmox: Platform = {
         migration: { outboundPerHost: workers },
       }),
     ),
-    watchdog: guestCheck(
+    watchdog: guestHealthCheckOption(
       "qm.conf: no watchdog by default; the Linux i6300esb driver has a 30 s timeout",
       "30s",
     ),

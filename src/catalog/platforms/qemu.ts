@@ -1,13 +1,13 @@
 /** The behavior of live migration that all platforms with QEMU share. */
 import { assumed, sourced } from "../sourced-default.ts";
-import type { Policies } from "./platform.ts";
+import type { PolicyDefaults } from "./platform.ts";
 
-export const QEMU_MIGRATION: Policies["migration"] = {
+export const QEMU_MIGRATION: PolicyDefaults["migration"] = {
   checksWithinRounds: assumed(true, "fitted to recordings of emulated guests on QEMU 7.2"),
   stallLimit: assumed("30s", "as with libvirt's keepalive; no published figure was found"),
 };
 
-export const LIBVIRT_MIGRATION: Policies["migration"] = {
+export const LIBVIRT_MIGRATION: PolicyDefaults["migration"] = {
   ...QEMU_MIGRATION,
   postCopyPause: sourced("50ms", "recorded on QEMU 7.2: 18 to 53 ms"),
   stallLimit: sourced(

@@ -7,10 +7,10 @@ import { hypervisorHostDefault } from "../field-data/hypervisor-host-default.ts"
 import { RATE_GUESSED, TIME_GUESSED } from "../plausible-ranges.ts";
 import { DAMAGED_FILES } from "../recovery-tails.ts";
 import { assumed, type DefaultTree, sourced } from "../sourced-default.ts";
-import { type Choice, type Choices, option, type Policies } from "./platform.ts";
+import { option, type PlatformMethod, type PlatformMethods, type PolicyDefaults } from "./platform.ts";
 
 /** The defaults for a host group. */
-export const SERVER: DefaultTree = {
+export const SERVER_DEFAULTS: DefaultTree = {
   cpu: assumed(32, "typical server size"),
   memory: assumed("512GiB", "typical server size"),
   network: assumed("10Gbps", "typical bandwidth of a migration network"),
@@ -38,7 +38,7 @@ export const SERVER: DefaultTree = {
 const COMMON_GUEST = "typical general-purpose cloud VM with 4 vCPUs and 16 GB (AWS m5.xlarge, Azure D4s)";
 
 /** The defaults for an instance group. */
-export const GUEST: DefaultTree = {
+export const GUEST_DEFAULTS: DefaultTree = {
   cpu: assumed(4, COMMON_GUEST),
   memory: assumed("16GB", COMMON_GUEST),
   start: assumed("30s..100s", "Linux boots in 20 to 60 s, and the kubelet is Ready 10 to 40 s later"),
@@ -60,10 +60,17 @@ export const GUEST: DefaultTree = {
 };
 
 /** The default CPU utilization of guests, as a range from the nightly low to the daytime peak. */
-export const DEMAND = assumed("18%..42%", "typical CPU utilization of a right-sized VM, from night to day");
+export const DEFAULT_CPU_DEMAND = assumed(
+  "18%..42%",
+  "typical CPU utilization of a right-sized VM, from night to day",
+);
 
 /** The defaults that all platforms with a hypervisor share. */
-export const HYPERVISOR = { cluster: { demand: DEMAND }, hosts: SERVER, instances: GUEST };
+export const HYPERVISOR_DEFAULTS = {
+  cluster: { demand: DEFAULT_CPU_DEMAND },
+  hosts: SERVER_DEFAULTS,
+  instances: GUEST_DEFAULTS,
+};
 
 /**
  * The response and work times of on-call staff, who act if the platform does not recover an instance or has
@@ -84,20 +91,22 @@ export const RESPONDER_TIMES = {
 };
 
 /** The recovery method `people`, in which responders restart the instances of a failed host by hand. */
-export const RECOVERY_BY_RESPONDERS: Choice = {
+export const RECOVERY_BY_RESPONDERS: PlatformMethod = {
   does: "Responders are paged and restart the instances of a failed host on other hosts.",
   recovery: { by: sourced("operator", "recovery is manual"), ...RESPONDER_TIMES },
 };
 
 /** The recovery method `none`, in which instances stay down until their host is back. */
-export const WAIT_FOR_HOST_RECOVERY: Choice = { does: "Instances stay down until their host is back." };
+export const WAIT_FOR_HOST_RECOVERY: PlatformMethod = {
+  does: "Instances stay down until their host is back.",
+};
 
 /**
  * Returns the recovery method `none`, which restarts nothing on other hosts. A returning host starts its
  * instances only if the option `autostart` is set. `source` justifies that option's default, and `basis`
  * marks the default as sourced or assumed.
  */
-export function noRecovery(source: string, autostart = false, basis = sourced): Choice {
+export function noRecovery(source: string, autostart = false, basis = sourced): PlatformMethod {
   return {
     does: autostart
       ? WAIT_FOR_HOST_RECOVERY.does
@@ -113,7 +122,9 @@ export function noRecovery(source: string, autostart = false, basis = sourced): 
 }
 
 /** The rebalancing choices of a platform that has no automatic load balancing. */
-export const NO_BALANCING: Choices = { none: { does: "Instances are not rebalanced automatically." } };
+export const NO_BALANCING: PlatformMethods = {
+  none: { does: "Instances are not rebalanced automatically." },
+};
 
 /** The CPU cores that a migration uses, for the rebalancer's cost-benefit check. */
 export const MIGRATION_CPU_CORES = assumed(
@@ -122,7 +133,7 @@ export const MIGRATION_CPU_CORES = assumed(
 );
 
 /** The default maintenance policy for operators who patch hosts. */
-export const PATCHING: NonNullable<Policies["maintenance"]> = {
+export const HOST_PATCHING_DEFAULTS: NonNullable<PolicyDefaults["maintenance"]> = {
   work: assumed("13m..25m", "installing takes 3 min, and booting takes 10 min or more"),
   whenBlocked: assumed("wait", "an operator investigates when a drain is blocked"),
   retryAfter: assumed("5m", "an operator retries the drain"),
@@ -141,7 +152,7 @@ export const BACKUP_RESTORE_TIME = assumed(
  * Returns the option for a guest health check, which resets a crashed guest after the delay `after`. `source`
  * is the citation for the check being off by default.
  */
-export function guestCheck(source: string, after: string) {
+export function guestHealthCheckOption(source: string, after: string) {
   return option(
     sourced(false, source),
     `whether a crashed guest is reset automatically after ${after} instead of by a responder`,

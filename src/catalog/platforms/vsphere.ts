@@ -11,13 +11,13 @@
 import { majority } from "../../model/structure/terms.ts";
 import { assumed, sourced } from "../sourced-default.ts";
 import { DISK_TIMEOUT } from "./disk-timeout.ts";
-import { type Choices, option, type Platform, type PlatformDatastore } from "./platform.ts";
+import { option, type Platform, type PlatformDatastore, type PlatformMethods } from "./platform.ts";
 import {
   BACKUP_RESTORE_TIME,
-  HYPERVISOR,
+  HOST_PATCHING_DEFAULTS,
+  HYPERVISOR_DEFAULTS,
   MIGRATION_CPU_CORES,
   noRecovery,
-  PATCHING,
   RECOVERY_BY_RESPONDERS,
   RESPONDER_TIMES,
 } from "./server.ts";
@@ -35,7 +35,7 @@ const LIMITS = "vCenter and host management 6.7, GUID-25EA5833 (limits on simult
 
 const DETECTION = sourced("primary", CONCEPTS);
 
-const RECOVERY: Choices = {
+const RECOVERY: PlatformMethods = {
   ha: {
     does: "vSphere HA restarts the VMs of a failed host on other hosts after about 30 s. It does not depend on vCenter.",
     recovery: {
@@ -164,9 +164,9 @@ const VSAN_STORE: PlatformDatastore = {
 export const vsphere: Platform = {
   name: "vsphere",
   title: "VMware vSphere 7 and 8",
-  ...HYPERVISOR,
+  ...HYPERVISOR_DEFAULTS,
   cluster: {
-    ...HYPERVISOR.cluster,
+    ...HYPERVISOR_DEFAULTS.cluster,
     storage: sourced("shared", "HA and DRS require shared storage"),
     spare: sourced(1, `${TERRAFORM}, ha_admission_control_host_failure_tolerance`),
     overload: {
@@ -221,7 +221,7 @@ export const vsphere: Platform = {
       ),
     },
     maintenance: {
-      ...PATCHING,
+      ...HOST_PATCHING_DEFAULTS,
       whenBlocked: sourced(
         "wait",
         "vSphere 8.0 GUID-14265956: maintenance mode waits while a VM cannot be migrated",

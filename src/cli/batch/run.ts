@@ -5,10 +5,10 @@ import type { GridEffects } from "../../analysis/batch/grid-effects.ts";
 import type { BatchMember } from "../../analysis/batch/members.ts";
 import { jsonText } from "../../report/json/text.ts";
 import type { PrintableRun } from "../../report/views/run/output.ts";
-import { runsBelow } from "../../storage/folder/batch-files.ts";
+import { singleRunSubfolders } from "../../storage/folder/batch-files.ts";
 import type { SkippedEntry } from "../input/scenario-files.ts";
-import { missesObjective, OBJECTIVE_MISSED, type ResumableArguments } from "../options/run.ts";
-import { onInterrupt, printResumeHint, shouldPrintResult } from "../running/interrupt.ts";
+import { EXIT_OBJECTIVE_MISSED, missesObjective, type ResumableArguments } from "../options/run.ts";
+import { installInterruptHandlers, printResumeHint, shouldPrintResult } from "../running/interrupt.ts";
 import { writeHtmlReports, writeMissingHtmlReports } from "../running/pages.ts";
 import { printNote } from "../running/print-error.ts";
 import { withProgress } from "../running/progress.ts";
@@ -23,7 +23,7 @@ export async function runBatchAndReport(
 ): Promise<void> {
   const { executeBatch } = await import("../../analysis/batch/run-batch.ts");
   const { omittedInputsWarning } = await import("../../analysis/study/designs-table.ts");
-  const interrupt = onInterrupt(options);
+  const interrupt = installInterruptHandlers(options);
   const { runs, isPublished, designs, grid } = await withProgress(options.quiet, (show) =>
     executeBatch(members, {
       folder,
@@ -46,7 +46,7 @@ export async function runBatchAndReport(
   }
   printResumeHint(interrupt, folder);
   const isMissed = runs.some(({ result }) => missesObjective(result, options));
-  process.exitCode = interrupt.exitCode ?? (isMissed ? OBJECTIVE_MISSED : 0);
+  process.exitCode = interrupt.exitCode ?? (isMissed ? EXIT_OBJECTIVE_MISSED : 0);
 }
 
 /** Returns the prefix of the progress line while the scenario with the index `i` runs. */
@@ -97,7 +97,7 @@ async function formatBatch(
  */
 function noteOtherRuns(folder: string, members: readonly BatchMember[]): void {
   const own = new Set(members.map((member) => member.folder));
-  const others = runsBelow(folder).filter((name) => !own.has(name));
+  const others = singleRunSubfolders(folder).filter((name) => !own.has(name));
   if (others.length > 0)
     printNote(
       `These earlier results are kept, but are not part of this batch: ${others.map((name) => join(folder, name)).join(", ")}`,

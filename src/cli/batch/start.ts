@@ -4,7 +4,7 @@ import type { BatchMember } from "../../analysis/batch/members.ts";
 import { whyNoBatchIn } from "../../storage/folder/batch-files.ts";
 import { variantFolder } from "../../storage/folder/variant-folder.ts";
 import type { ScenarioFiles } from "../input/scenario-files.ts";
-import { checkNames, type ReadScenario } from "../input/scenarios.ts";
+import { type CompiledInputScenario, checkUniqueScenarioNames } from "../input/scenarios.ts";
 import { type RunArguments, runOptionsOf } from "../options/run.ts";
 import { claimDefaultFolder } from "../running/default-folder.ts";
 import { executeShard, shardedReplications } from "../running/shard.ts";
@@ -15,12 +15,12 @@ import { progressLabel, runBatchAndReport } from "./run.ts";
  * `found` holds the scenario files that they expand to.
  */
 export async function startBatch(
-  scenarios: readonly ReadScenario[],
+  scenarios: readonly CompiledInputScenario[],
   paths: readonly string[],
   found: ScenarioFiles,
   options: RunArguments,
 ): Promise<void> {
-  checkNames(scenarios);
+  checkUniqueScenarioNames(scenarios);
   const { out, shard, seed, variant } = options;
   const members = scenarios.map(
     (scenario): BatchMember => ({

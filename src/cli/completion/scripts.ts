@@ -49,4 +49,4 @@ end
 complete -c quorate -f -a '(__quorate)'
 `;
 
-export const SCRIPTS = { bash, zsh, fish };
+export const COMPLETION_SCRIPTS = { bash, zsh, fish };

@@ -5,23 +5,23 @@
 
 import { describeDowntimeRegressions, expectedChanges } from "../../analysis/compare/expected-changes.ts";
 import {
-  areOnlyLocations,
   changesBetween,
   type ImportSnapshot,
   newSinglePointMessages,
+  onlyRevealStartingHosts,
 } from "../../import/changes.ts";
 import { describeLostMembers } from "../../import/lost-members.ts";
 import type { ImportComparison } from "../../report/views/import.ts";
-import type { Method } from "../../runner/method.ts";
+import type { SamplingMethod } from "../../runner/method.ts";
 import { defaultWorkers } from "../../runner/pool/default-workers.ts";
 import { version } from "../../version.ts";
 import { simulateVersions } from "../running/versions.ts";
 
-export interface CompareArguments {
+export interface ImportComparisonArguments {
   /** The allowed increase in a service's expected downtime, in seconds per year. */
   readonly tolerate: number;
   readonly replications?: number;
-  readonly method: Method;
+  readonly method: SamplingMethod;
   readonly seed: string;
   readonly workers?: number;
   readonly quiet?: boolean;
@@ -37,7 +37,7 @@ export async function compareImports(
   before: ImportSnapshot,
   now: ImportSnapshot,
   estate: ImportSnapshot,
-  options: CompareArguments,
+  options: ImportComparisonArguments,
   exempt: ReadonlySet<string> = new Set(),
 ): Promise<ImportComparison | undefined> {
   const { seed, method, replications, workers = defaultWorkers(), tolerate } = options;
@@ -67,7 +67,7 @@ export async function compareImports(
     differences,
     // An estate from an earlier release does not record which host each VM runs on. If that information is
     // the only difference, the site has not changed, so report no failures.
-    failures: areOnlyLocations(changes, before.model, now.model)
+    failures: onlyRevealStartingHosts(changes, before.model, now.model)
       ? []
       : [...lost, ...newSinglePointMessages(before.model, now.model, exempt), ...losses],
   };

@@ -6,7 +6,7 @@ import { existsSync, rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { ImportSnapshot } from "../../import/changes.ts";
 import { ESTATE_FILE, type Estate } from "../../import/write/estate.ts";
-import { compile, parseRaw, parseScenario, ScenarioError } from "../../scenario/index.ts";
+import { compile, parseScenario, parseYamlMap, ScenarioError } from "../../scenario/index.ts";
 import { readInputFile, scenarioText } from "../../scenario/input-files.ts";
 import {
   ESTATE_MARK,
@@ -17,7 +17,7 @@ import {
 } from "../../scenario/real-names.ts";
 import { makeFolders } from "../../storage/folder/entries.ts";
 import { UsageError } from "../../usage-error.ts";
-import { writeNamedFile } from "../running/write-file.ts";
+import { writeOutputFile } from "../running/write-file.ts";
 
 /** The text of a scenario that only includes estate.yaml, the imported inventory. */
 export const ESTATE_ONLY_SCENARIO = `include: ${ESTATE_FILE}`;
@@ -90,12 +90,12 @@ export class ImportFolder {
    */
   write({ text, realNames }: Estate, scenario: string): void {
     makeFolders(dirname(this.estateFile));
-    writeNamedFile(this.estateFile, text);
+    writeOutputFile(this.estateFile, text);
     // The names file contains the hash of its estate, so a crash at this point cannot leave the new estate
     // paired with the old names.
     if (realNames === undefined) rmSync(this.#namesFile, { force: true });
-    else writeNamedFile(this.#namesFile, realNamesFileText(realNames, text));
-    if (this.scenario === undefined) writeNamedFile(this.scenarioFile, scenario, false);
+    else writeOutputFile(this.#namesFile, realNamesFileText(realNames, text));
+    if (this.scenario === undefined) writeOutputFile(this.scenarioFile, scenario, false);
   }
 
   /**
@@ -103,7 +103,7 @@ export class ImportFolder {
    * does not include that file.
    */
   #includedBy(scenario: string): string | undefined {
-    const { include } = parseRaw(scenario, this.scenarioFile).data;
+    const { include } = parseYamlMap(scenario, this.scenarioFile).data;
     return typeof include === "string" && join(include) === ESTATE_FILE ? include : undefined;
   }
 }

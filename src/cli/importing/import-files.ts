@@ -13,16 +13,16 @@ import { joined } from "../../text/format/joined.ts";
 import { shellWord } from "../../text/shell-word.ts";
 import { singlePointWarnings } from "../../warnings/single-points/single-point-warnings.ts";
 import { warningLine } from "../../warnings/warning.ts";
-import { warningsOn } from "../../warnings/warnings.ts";
-import { OBJECTIVE_MISSED } from "../options/run.ts";
-import type { CompareArguments } from "./compare-imports.ts";
+import { scenarioWarnings } from "../../warnings/warnings.ts";
+import { EXIT_OBJECTIVE_MISSED } from "../options/run.ts";
+import type { ImportComparisonArguments } from "./compare-imports.ts";
 import { ESTATE_ONLY_SCENARIO, ImportFolder } from "./folder.ts";
 
 /** Comment lines that identify an estate.yaml whose workloads were imported by quorate 0.3.0 or 0.4.0. */
 const RULE_OF_0_3 = "# - A workload's service needs the replicas that its disruption budget requires";
 const RULE_OF_0_4 = "# - A service needs one replica, unless it is a recognized quorum";
 
-interface ImportArguments extends CompareArguments {
+interface ImportArguments extends ImportComparisonArguments {
   readonly out: string;
   readonly anonymous?: boolean;
 }
@@ -79,7 +79,7 @@ export async function importFiles(files: readonly string[], options: ImportArgum
       : []),
   ];
   // Omit the warning about missing failure domains, which the generated files already point out.
-  const warnings = warningsOn(resolved, model)
+  const warnings = scenarioWarnings(resolved, model)
     .filter(({ code }) => code !== "no-failure-domains")
     .map(warningLine);
   const next = `quorate ${now instanceof ScenarioError ? "validate" : "run"} ${shellWord(options.out)}`;
@@ -93,7 +93,7 @@ export async function importFiles(files: readonly string[], options: ImportArgum
   });
   process.stdout.write(renderBlocks(view, appearanceOf(process.stdout)));
   if (now instanceof ScenarioError) throw now;
-  if (comparison !== undefined && comparison.failures.length > 0) process.exitCode = OBJECTIVE_MISSED;
+  if (comparison !== undefined && comparison.failures.length > 0) process.exitCode = EXIT_OBJECTIVE_MISSED;
 }
 
 /**

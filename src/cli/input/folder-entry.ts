@@ -2,8 +2,8 @@
  * Decides whether a YAML file in a folder is a scenario. A file that might be a broken scenario counts as
  * one.
  */
-import { parseRaw, ScenarioError } from "../../scenario/index.ts";
-import { readInputFile, SCENARIO_MAX } from "../../scenario/input-files.ts";
+import { parseYamlMap, ScenarioError } from "../../scenario/index.ts";
+import { readInputFile, SCENARIO_BYTES_MAX } from "../../scenario/input-files.ts";
 import { parseYaml } from "../../scenario/load/yaml.ts";
 import { isMap, type RawMap } from "../../scenario/paths.ts";
 import { scenario } from "../../scenario/schema/scenario.ts";
@@ -22,12 +22,12 @@ export interface YamlFileKind {
  * reports the error.
  */
 export function kindOfYamlFile(file: string): YamlFileKind {
-  const text = unlessInvalid(() => readInputFile(file, SCENARIO_MAX).toString());
+  const text = unlessInvalid(() => readInputFile(file, SCENARIO_BYTES_MAX).toString());
   if (text === undefined) return { isScenario: true };
   // Kubernetes objects are ruled out before parsing. They could pass for a broken scenario, because a
   // template can be invalid YAML, and a kubeconfig has the key `clusters`.
   if (/^apiVersion:/m.test(text) && /^kind:/m.test(text)) return { isScenario: false };
-  const data = unlessInvalid(() => parseRaw(text, file).data);
+  const data = unlessInvalid(() => parseYamlMap(text, file).data);
   if (data === undefined) {
     const hasSyntaxError = unlessInvalid(() => parseYaml(text, file).document.errors.length > 0);
     // A file with null characters counts as a possible scenario, because it may be in UTF-16, where its keys

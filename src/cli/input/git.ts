@@ -1,7 +1,7 @@
 /** Runs git in the repository that a scenario belongs to. */
 import { spawnSync } from "node:child_process";
-import { TABLE_MAX } from "../../scenario/input-files.ts";
-import { codeOf } from "../../storage/results-error.ts";
+import { TABLE_FILE_BYTES_MAX } from "../../scenario/input-files.ts";
+import { systemErrorCode } from "../../storage/results-error.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /**
@@ -42,10 +42,10 @@ export class Repository {
   /** Returns the output of a git command, or undefined if it fails. */
   bytes(...args: string[]): Buffer | undefined {
     const { status, stdout, error } = spawnSync("git", ["--literal-pathspecs", "-C", this.root, ...args], {
-      maxBuffer: TABLE_MAX,
+      maxBuffer: TABLE_FILE_BYTES_MAX,
       env: this.#env,
     });
-    if (error !== undefined && codeOf(error) === "ENOENT")
+    if (error !== undefined && systemErrorCode(error) === "ENOENT")
       throw new UsageError("--against needs git; install it");
     return status === 0 ? stdout : undefined;
   }

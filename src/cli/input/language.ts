@@ -1,5 +1,5 @@
 /** Gives `quorate convert` access to the current scenario parser and compiler. */
-import type { Language } from "../../compat/scenario/convert.ts";
+import type { ConversionTools } from "../../compat/scenario/convert.ts";
 import type { Model } from "../../model/model.ts";
 import { compile, parseScenario, ScenarioError, scenarioNameOf } from "../../scenario/index.ts";
 import { readReferencedText } from "../../scenario/load/files.ts";
@@ -9,7 +9,7 @@ import { readScenario } from "../../scenario/load/load.ts";
  * Returns the functions with which the converter of 0.1.0 scenarios parses and compiles scenario text. They
  * treat the text as if it were stored in `file`.
  */
-export function converterFunctionsFor(file: string): Language {
+export function converterFunctionsFor(file: string): ConversionTools {
   const ownName = scenarioNameOf(file);
   return {
     ownName,

@@ -1,7 +1,7 @@
 /** Reads a log that is named on the command line: a file, or a folder with one file per page. */
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { positionIn } from "../../text/csv.ts";
+import { lineAndColumnAt } from "../../text/csv.ts";
 import { decodeText } from "../../text/decode.ts";
 import { UsageError } from "../../usage-error.ts";
 
@@ -42,7 +42,7 @@ function isFolder(path: string): boolean {
  * unless all are JSON or all have the same CSV header.
  */
 async function pagesIn(folder: string): Promise<LogFile[]> {
-  const { readInputFile, TABLE_MAX } = await import("../../scenario/input-files.ts");
+  const { readInputFile, TABLE_FILE_BYTES_MAX } = await import("../../scenario/input-files.ts");
   const { isJsonText } = await import("../../scenario/logs/read.ts");
   const layoutOf = (text: string) => (isJsonText(text) ? "JSON" : /.*/.exec(text)?.[0]);
   const files: LogFile[] = [];
@@ -52,7 +52,7 @@ async function pagesIn(folder: string): Promise<LogFile[]> {
     const path = join(folder, name);
     const bytes = readInputFile(path);
     size += bytes.length;
-    if (size > TABLE_MAX)
+    if (size > TABLE_FILE_BYTES_MAX)
       throw new UsageError(`the files in ${folder} exceed 100 MB together; export a shorter period`);
     const text = `${decodeText(bytes).replace(/^\uFEFF/, "")}\n`;
     if (files.length > 0 && layoutOf(text) !== layoutOf(files[0].text))
@@ -69,7 +69,7 @@ async function pagesIn(folder: string): Promise<LogFile[]> {
 function lineIn(files: readonly LogFile[], line: number): string {
   let rest = line;
   for (const { path, text } of files.slice(0, -1)) {
-    const count = positionIn(text, text.length).line - 1;
+    const count = lineAndColumnAt(text, text.length).line - 1;
     if (rest <= count) return `${path}:${rest}`;
     rest -= count;
   }

@@ -3,14 +3,14 @@
 import { realpathSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import type { WrittenScenario } from "../../model/uncertainty/uncertain-parameters.ts";
-import { SCENARIO_MAX } from "../../scenario/input-files.ts";
+import { SCENARIO_BYTES_MAX } from "../../scenario/input-files.ts";
 import { readReferencedText } from "../../scenario/load/files.ts";
-import { type Resolved, readScenario } from "../../scenario/load/load.ts";
+import { type ResolvedScenario, readScenario } from "../../scenario/load/load.ts";
 import {
   isInFolder,
   MB,
   readReferencedFile,
-  requireAllowed,
+  requireAllowedPath,
   UnreadableFileError,
 } from "../../scenario/load/read-file.ts";
 import { quoted } from "../../scenario/logs/problems.ts";
@@ -35,7 +35,7 @@ interface RevisionTree {
 export function scenarioAtRevision(
   revision: string,
   written: WrittenScenario,
-): { readonly old?: Resolved; readonly isAhead: boolean } {
+): { readonly old?: ResolvedScenario; readonly isAhead: boolean } {
   const { fileName: file } = written;
   const current = join(realpathSync(dirname(file)), basename(file));
   const repository = Repository.around(dirname(current));
@@ -68,12 +68,12 @@ export function scenarioAtRevision(
   };
 
   try {
-    const path = read(current, SCENARIO_MAX) ? current : formerPathOf(tree, current);
-    const bytes = path && read(path, SCENARIO_MAX);
+    const path = read(current, SCENARIO_BYTES_MAX) ? current : formerPathOf(tree, current);
+    const bytes = path && read(path, SCENARIO_BYTES_MAX);
     if (!bytes) return { isAhead };
     const folder = dirname(path);
     const readNamed = (name: string, _scenario: string, maxBytes: number): Buffer => {
-      const named = read(resolve(folder, name), maxBytes, (each) => requireAllowed(folder, each));
+      const named = read(resolve(folder, name), maxBytes, (each) => requireAllowedPath(folder, each));
       if (named !== undefined) return named;
       throw new UnreadableFileError(
         `there is no such file at ${revision}; commit it, or check it with quorate run`,

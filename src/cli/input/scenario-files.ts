@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { runsBelow } from "../../storage/folder/batch-files.ts";
+import { singleRunSubfolders } from "../../storage/folder/batch-files.ts";
 import { storedCommand } from "../../storage/folder/stored-command.ts";
 import { withFileErrorContext } from "../../storage/results-error.ts";
 import { ADVISED_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
@@ -100,7 +100,7 @@ function refuseResults(folder: string, names: readonly string[]): void {
   const command = storedCommand(folder);
   const isResults =
     command === undefined || command === "batch"
-      ? scenarios.length === 0 && (command === "batch" || runsBelow(folder).length > 0)
+      ? scenarios.length === 0 && (command === "batch" || singleRunSubfolders(folder).length > 0)
       : scenarios.every((name) => name === SCENARIO_FILE || name === ADVISED_FILE);
   if (isResults)
     throw new UsageError(

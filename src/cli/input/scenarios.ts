@@ -6,7 +6,7 @@
 import { basename, dirname, join } from "node:path";
 import type { Model } from "../../model/model.ts";
 import type { RunScenario } from "../../runner/stored/scenario.ts";
-import type { Resolved } from "../../scenario/index.ts";
+import type { ResolvedScenario } from "../../scenario/index.ts";
 import { textOfFile } from "../../storage/folder/entries.ts";
 import { variantFolder } from "../../storage/folder/variant-folder.ts";
 import { RUN_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
@@ -14,12 +14,12 @@ import { UsageError } from "../../usage-error.ts";
 import { refuseMultiValueSettings } from "../options/scenario.ts";
 
 /** A scenario that has been read, validated and compiled. */
-export interface ReadScenario {
+export interface CompiledInputScenario {
   /** The name of the scenario in messages: its file and, if applicable, its variant. */
   readonly label: string;
   readonly model: Model;
   readonly scenario: RunScenario;
-  readonly resolved: Resolved;
+  readonly resolved: ResolvedScenario;
   /** The names of all variants that the scenario's file defines. */
   readonly variants: readonly string[];
 }
@@ -40,11 +40,11 @@ export async function readScenarios(
   overrides: Readonly<Record<string, unknown>>,
   choice: VariantSelection,
   set?: readonly string[],
-): Promise<ReadScenario[]> {
+): Promise<CompiledInputScenario[]> {
   const { parseVariants, problemsText, ScenarioError } = await import("../../scenario/index.ts");
   const { scenarioText } = await import("../../scenario/input-files.ts");
   const { parseVariant } = await import("../../scenario/load/single-variant.ts");
-  const read: ReadScenario[] = [];
+  const read: CompiledInputScenario[] = [];
   const errors: InstanceType<typeof ScenarioError>[] = [];
   for (const file of files) {
     try {
@@ -74,19 +74,19 @@ export async function readScenarios(
  */
 export async function compileForRun(
   file: string,
-  resolved: Resolved,
+  resolved: ResolvedScenario,
   originalFile?: string,
-): Promise<ReadScenario> {
+): Promise<CompiledInputScenario> {
   const { compile } = await import("../../scenario/index.ts");
-  const { runScenario } = await import("../../runner/stored/scenario.ts");
+  const { describeScenarioForRun } = await import("../../runner/stored/scenario.ts");
   const model = compile(resolved);
   const label = resolved.variant === undefined ? file : `${file} (${resolved.variant})`;
-  const scenario = runScenario(resolved, model, originalFile);
+  const scenario = describeScenarioForRun(resolved, model, originalFile);
   return { label, model, scenario, resolved, variants: resolved.variants };
 }
 
 /** Throws a UsageError if two scenarios have the same name, or names that map to the same results folder. */
-export function checkNames(scenarios: readonly ReadScenario[]): void {
+export function checkUniqueScenarioNames(scenarios: readonly CompiledInputScenario[]): void {
   for (const [i, { model, label }] of scenarios.entries()) {
     const isSame = (name: string) => variantFolder(name) === variantFolder(model.name);
     const other = scenarios.slice(0, i).find((before) => isSame(before.model.name));
@@ -117,6 +117,9 @@ function nameInRun(file: string): { readonly name?: string } {
  * Returns `read` with its model set to record only metrics if `isAsked` is true, and otherwise returns it
  * unchanged.
  */
-export function withMetricsOnly(read: ReadScenario, isAsked: boolean | undefined): ReadScenario {
+export function withMetricsOnly(
+  read: CompiledInputScenario,
+  isAsked: boolean | undefined,
+): CompiledInputScenario {
   return isAsked ? { ...read, model: { ...read.model, isMetricsOnly: true } } : read;
 }

@@ -1,7 +1,7 @@
 /** Reads the scenarios for `quorate sweep`: one from each file, or several variants of a single file. */
-import { BASELINE } from "../../analysis/sweep/scenarios.ts";
+import { BASELINE_VARIANT_NAME } from "../../analysis/sweep/scenarios.ts";
 import { UsageError } from "../../usage-error.ts";
-import { checkNames, type ReadScenario, readScenarios } from "./scenarios.ts";
+import { type CompiledInputScenario, checkUniqueScenarioNames, readScenarios } from "./scenarios.ts";
 
 /**
  * Reads the scenarios of a sweep. `variants` holds each value of `--variant`. Throws a UsageError if a file
@@ -11,9 +11,9 @@ export async function readSweptScenarios(
   files: readonly string[],
   variants: readonly string[],
   overrides: Readonly<Record<string, unknown>>,
-): Promise<ReadScenario[]> {
+): Promise<CompiledInputScenario[]> {
   const baselines = await readScenarios(files, overrides, { variant: undefined });
-  checkNames(baselines);
+  checkUniqueScenarioNames(baselines);
   const known = baselines[0].variants;
   const names = variants.flatMap((text) => (known.includes(text) ? text : text.split(",")));
   if (names.length === 0) return baselines;
@@ -21,11 +21,11 @@ export async function readSweptScenarios(
     throw new UsageError(
       "several variants can be swept only in a single file; name one variant, or make its changes with --set",
     );
-  const read: ReadScenario[] = [];
+  const read: CompiledInputScenario[] = [];
   for (const [i, file] of files.entries())
     for (const variant of names) {
       const { model, variants: own } = baselines[i];
-      const isBaseline = !own.includes(variant) && [BASELINE, model.name].includes(variant);
+      const isBaseline = !own.includes(variant) && [BASELINE_VARIANT_NAME, model.name].includes(variant);
       // With several files, every design uses the same variant, so each is named after its file's scenario
       // instead.
       const name = files.length > 1 ? model.name : variant;

@@ -59,7 +59,7 @@ export function addLogOptions(command: Command, fromHelp: string, missingEnd = "
  * The options that say which components and services an outage log covers, how it names them, and the
  * shortest outage that counts.
  */
-export interface CoverageArguments {
+export interface LogCoverageArguments {
   readonly of?: readonly string[];
   readonly name?: Readonly<Record<string, string>>;
   readonly shortest: number;

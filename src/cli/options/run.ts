@@ -5,7 +5,7 @@ import { withLegacyDefaults } from "../../compat/cli/index.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
 import type { Shard } from "../../runner/checkpoints/job.ts";
-import type { Method } from "../../runner/method.ts";
+import type { SamplingMethod } from "../../runner/method.ts";
 import type { RunnerOptions } from "../../runner/options.ts";
 import { defaultWorkers } from "../../runner/pool/default-workers.ts";
 import {
@@ -27,7 +27,7 @@ import {
 } from "./values.ts";
 
 /** The exit code for a missed SLO or a failed check. The load tester k6 uses 99 for failed thresholds too. */
-export const OBJECTIVE_MISSED = 99;
+export const EXIT_OBJECTIVE_MISSED = 99;
 
 /**
  * Returns true if the results show at the confidence level that an SLO is missed. With `--fail-on undecided`,
@@ -65,10 +65,10 @@ export interface ResumableArguments {
 }
 
 /** The options that set the number of replications of a run. They are unrelated to `quorate size`. */
-export type SizeArguments = Pick<ResumableArguments, "replications" | "precision" | "maxReplications">;
+export type RunSizeArguments = Pick<ResumableArguments, "replications" | "precision" | "maxReplications">;
 
 export interface RunArguments extends ResumableArguments {
-  readonly method?: Method;
+  readonly method?: SamplingMethod;
   readonly confidence: number;
   readonly horizon?: string;
   readonly seed: string;
@@ -120,7 +120,7 @@ export function withResumableOptions(command: Command, replicationsHelp: string)
         .choices(["missed", "undecided"])
         .default("missed"),
     );
-  return withSizeOptions(command, replicationsHelp).option(
+  return withRunSizeOptions(command, replicationsHelp).option(
     "--no-report",
     "do not write the HTML report (report.html)",
   );
@@ -130,7 +130,7 @@ export function withResumableOptions(command: Command, replicationsHelp: string)
  * Adds the options that set the size of a run: `--replications`, `--precision` and `--max-replications`.
  * `replicationsHelp` is the help text of `--replications`.
  */
-export function withSizeOptions(command: Command, replicationsHelp: string): Command {
+export function withRunSizeOptions(command: Command, replicationsHelp: string): Command {
   return command
     .option("-n, --replications <number>", replicationsHelp, parseReplications)
     .option(
@@ -170,11 +170,11 @@ export function withSimulationOptions(command: Command, outHelp: string): Comman
         .argParser(parseShard)
         .conflicts(["precision", "select", "json", "markdown", "full"]),
     );
-  return withWorkOptions(command);
+  return withExecutionOptions(command);
 }
 
 /** Adds `--workers`, `--time-limit`, `--json` and `--quiet` to `command`. */
-export function withWorkOptions(command: Command): Command {
+export function withExecutionOptions(command: Command): Command {
   return command
     .option(
       "-w, --workers <number>",
@@ -191,7 +191,7 @@ export function withWorkOptions(command: Command): Command {
  * given without a precision. A scenario in the 0.1.0 format can supply the precision itself. For that case,
  * `groups` holds the compiled scenarios, grouped by the run options that they share.
  */
-export function checkRunOptions(options: SizeArguments, groups: readonly (readonly Model[])[] = []): void {
+export function checkRunOptions(options: RunSizeArguments, groups: readonly (readonly Model[])[] = []): void {
   const { replications, precision, maxReplications } = options;
   if (replications !== undefined && precision !== undefined) {
     throw new UsageError("--replications and --precision are mutually exclusive; specify only one of them");
@@ -231,7 +231,7 @@ export function runOptionsOf(
 export function precisionGoalOf({
   precision,
   maxReplications: maximum = DEFAULT_PRECISION_GOAL.maximum,
-}: SizeArguments): PrecisionGoal | undefined {
+}: RunSizeArguments): PrecisionGoal | undefined {
   return precision === undefined ? undefined : { precision, maximum };
 }
 

@@ -2,7 +2,7 @@
 
 import { statSync } from "node:fs";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { Resolved } from "../../scenario/load/load.ts";
+import type { ResolvedScenario } from "../../scenario/load/load.ts";
 import { allowFolders } from "../../scenario/load/read-file.ts";
 import { printNote } from "../running/print-error.ts";
 
@@ -30,7 +30,7 @@ function addFolder(folder: string, folders: readonly string[] = []): string[] {
 }
 
 /** Returns the repeatable option `--set`, which overrides values of a scenario. */
-export function setOption(): Option {
+export function createSetOption(): Option {
   return new Option(
     "--set <path=value>",
     "override a value of the scenario, in YAML; null removes it (repeatable)",
@@ -38,7 +38,7 @@ export function setOption(): Option {
 }
 
 /** Returns the overrides that `--set` gives, by path. Throws a UsageError if one is malformed. */
-export async function settingsOf({
+export async function parseSetOverrides({
   set,
 }: {
   readonly set?: readonly string[];
@@ -68,7 +68,7 @@ export async function refuseMultiValueSettings(
  * Prints a warning on standard error for each `--set` path that seems misspelled, so that the user sees it
  * before any long work begins.
  */
-export async function warnOfMisspelledSettings(resolved: Resolved): Promise<void> {
+export async function warnOfMisspelledSettings(resolved: ResolvedScenario): Promise<void> {
   if (Object.keys(resolved.overrides).length === 0) return;
   const { suspectOverrides } = await import("../../warnings/override-paths.ts");
   const { settingEffectText } = await import("../../warnings/setting-effects.ts");

@@ -1,6 +1,6 @@
 /** The options that `advise` and `size` share. */
 import { type Command, Option } from "commander";
-import { withWorkOptions } from "./run.ts";
+import { withExecutionOptions } from "./run.ts";
 import { parsePercentage, parseSeed } from "./values.ts";
 import { VARIANT_OPTION } from "./variant.ts";
 
@@ -40,5 +40,5 @@ export function withSearchOptions(command: Command, result: string, details: str
     )
     .option("-s, --seed <text>", `random seed; the same seed reproduces the same ${result}`, parseSeed, "1")
     .option("-o, --out <folder>", `results folder (default: results/<name>-${result}-<seed>)`);
-  return withWorkOptions(command);
+  return withExecutionOptions(command);
 }

@@ -4,7 +4,7 @@
  */
 import { InvalidArgumentError } from "commander";
 import type { Shard } from "../../runner/checkpoints/job.ts";
-import { POINTS_MAX } from "../../runner/checkpoints/limits.ts";
+import { SWEEP_DESIGNS_MAX } from "../../runner/checkpoints/limits.ts";
 import { parseUnit } from "../../text/units.ts";
 
 const REPLICATIONS_MAX = 999_999_999;
@@ -21,12 +21,12 @@ export function parseReplications(text: string): number {
 
 /** Parses the number of design points in a sweep. */
 export function parseDesignCount(text: string): number {
-  return parseWhole(text, "", POINTS_MAX);
+  return parseWhole(text, "", SWEEP_DESIGNS_MAX);
 }
 
 /** Parses the number of Morris trajectories or Sobol samples. Measuring their spread takes at least 2. */
-export function parseSamples(text: string): number {
-  return parseWhole(text, "", POINTS_MAX, 2);
+export function parseSensitivitySampleCount(text: string): number {
+  return parseWhole(text, "", SWEEP_DESIGNS_MAX, 2);
 }
 
 /** Parses a shard such as `3/16`, the third of sixteen. */
@@ -54,7 +54,7 @@ export function parsePopulation(text: string): number {
 }
 
 /** Parses the number of bootstrap samples for a p-value. With fewer than 19, no p-value can reach 5 %. */
-export function parseSimulations(text: string): number {
+export function parseBootstrapSampleCount(text: string): number {
   return parseWhole(text, " of simulations", SIMULATIONS_MAX, SIMULATIONS_MIN);
 }
 
@@ -82,7 +82,7 @@ function parseWhole(text: string, what: string, maximum: number, minimum = 1): n
 }
 
 /** Parses the number of components that fail together in a contingency analysis. */
-export function parseSetSize(text: string): number {
+export function parseFailureSetSize(text: string): number {
   return parseWhole(text, " of components", 3);
 }
 
@@ -110,7 +110,7 @@ export function parseTolerance(text: string): number {
 }
 
 /** Parses the number of machines in one step of a roll. */
-export function parseParallel(text: string): number {
+export function parseRollStepSize(text: string): number {
   return parseWhole(text, "", PARALLEL_MAX);
 }
 
@@ -154,7 +154,7 @@ function sentence(text: string): string {
  * Parses a simulated time and returns it in seconds. Accepts the printed forms `day 34`, `day 34 07:12` and
  * `day 34 07:12:05.3`, and durations such as `34d`.
  */
-export function parseDayTime(text: string): number {
+export function parseSimulatedTime(text: string): number {
   const written = /^\s*day (\d+)(?: (\d{1,2}):(\d{2})(?::(\d{2}(?:\.\d+)?))?)?\s*$/.exec(text);
   if (written !== null) {
     const [day, hours, minutes, seconds] = written.slice(1).map((part) => Number(part ?? 0));

@@ -8,11 +8,11 @@ import { jsonText } from "../../report/json/text.ts";
 import { readSearchManifest } from "../../report/read/search.ts";
 import { adviceOutput } from "../../report/views/advise/output.ts";
 import { allChanges } from "../../report/views/advise/phrases.ts";
-import type { Request } from "../../runner/checkpoints/request.ts";
-import type { Resolved } from "../../scenario/index.ts";
+import type { StoredRequest } from "../../runner/checkpoints/request.ts";
+import type { ResolvedScenario } from "../../scenario/index.ts";
 import { NAMES_FILE, type RealNames, readRealNames } from "../../scenario/real-names.ts";
 import { entryExists, textOfFile } from "../../storage/folder/entries.ts";
-import { RUN_FILE, SCENARIO_FILE, SOURCE_FILE } from "../../storage/run-folder.ts";
+import { RUN_FILE, SCENARIO_FILE, SCENARIO_PATHS_FILE } from "../../storage/run-folder.ts";
 import { adviseAndReport } from "../advise.ts";
 import type { RunArguments } from "../options/run.ts";
 import { printNote } from "../running/print-error.ts";
@@ -20,8 +20,8 @@ import { render } from "../running/render.ts";
 
 export async function resumeAdvice(
   folder: string,
-  request: Request,
-  resolved: Resolved,
+  request: StoredRequest,
+  resolved: ResolvedScenario,
   options: RunArguments,
 ): Promise<void> {
   const names = isEmpty(request.real_names ?? {}) ? namesNear(folder, resolved) : request.real_names;
@@ -47,8 +47,8 @@ export async function resumeAdvice(
  * Searches for the estate's real names in the folders where the original scenario is likely to be. A names
  * file is accepted only if it has the hash of this estate.
  */
-function namesNear(folder: string, resolved: Resolved): RealNames | undefined {
-  const source = join(folder, SOURCE_FILE);
+function namesNear(folder: string, resolved: ResolvedScenario): RealNames | undefined {
+  const source = join(folder, SCENARIO_PATHS_FILE);
   const scenarios = [
     ...[folder, ".", join(folder, ".."), join(folder, "../..")].map((each) => join(each, SCENARIO_FILE)),
     ...(entryExists(source) ? textOfFile(source).split("\n", 1) : []),

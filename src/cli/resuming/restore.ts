@@ -1,10 +1,10 @@
 /** Restores the inputs of a command from its stored request. */
 import { join } from "node:path";
-import type { GateRequest, Request } from "../../runner/checkpoints/request.ts";
-import { parseScenario, type Resolved } from "../../scenario/index.ts";
+import type { GateRequest, StoredRequest } from "../../runner/checkpoints/request.ts";
+import { parseScenario, type ResolvedScenario } from "../../scenario/index.ts";
 import { SCENARIO_FILE } from "../../storage/run-folder.ts";
 import { GATE_TOLERANCE } from "../gate.ts";
-import { compileForRun, type ReadScenario, withMetricsOnly } from "../input/scenarios.ts";
+import { type CompiledInputScenario, compileForRun, withMetricsOnly } from "../input/scenarios.ts";
 import { type ResumableArguments, type RunArguments, specifiesRunSize } from "../options/run.ts";
 import { printNote } from "../running/print-error.ts";
 
@@ -14,12 +14,12 @@ export type ResumeArguments = Omit<ResumableArguments, "failOn"> & Partial<Resum
 /** The options and scenarios of a stored command, rebuilt so that `resume` can run it again. */
 export interface RestoredCommand {
   readonly options: RunArguments;
-  readonly parsed: readonly Resolved[];
+  readonly parsed: readonly ResolvedScenario[];
   /**
    * Compiles the scenarios on demand. A sweep never calls this, because its base scenarios may be invalid as
    * long as its designs are valid.
    */
-  readonly compiled: () => Promise<ReadScenario[]>;
+  readonly compiled: () => Promise<CompiledInputScenario[]>;
   readonly gate: GateRequest | undefined;
 }
 
@@ -27,13 +27,17 @@ export interface RestoredCommand {
  * Rebuilds the options and scenarios of the command that `request` records. If `given` has `--replications`
  * or `--precision`, that option replaces the stored run size.
  */
-export function restore(folder: string, request: Request, given: ResumeArguments): RestoredCommand {
+export function restoreCommand(
+  folder: string,
+  request: StoredRequest,
+  given: ResumeArguments,
+): RestoredCommand {
   const { seed, method, confidence, migrations, replications: size, scenarios } = request;
   const file = join(folder, SCENARIO_FILE);
   const parsed = scenarios.map(({ text, changes, name, files, variant }) =>
     parseScenario(text, file, { ...changes, name }, files, variant),
   );
-  const compile = async (resolved: Resolved, i: number): Promise<ReadScenario> =>
+  const compile = async (resolved: ResolvedScenario, i: number): Promise<CompiledInputScenario> =>
     withMetricsOnly(await compileForRun(file, resolved, scenarios[i].file), request.metrics_only);
   const asBefore =
     typeof size === "object"
@@ -60,7 +64,10 @@ export function restore(folder: string, request: Request, given: ResumeArguments
  * Recognizes a request for `compare --against` that release 0.4.0 stored as a plain comparison of one file,
  * under the names "before" and "after". Returns it as a gate request, or undefined for any other request.
  */
-function unmarkedGate({ quorate, scenarios: [before, after, third] }: Request): GateRequest | undefined {
+function unmarkedGate({
+  quorate,
+  scenarios: [before, after, third],
+}: StoredRequest): GateRequest | undefined {
   const { file = SCENARIO_FILE, variant } = before;
   if (quorate !== "0.4.0" || before.name !== "before" || after?.name !== "after" || third) return undefined;
   if (after.file !== file || after.variant !== variant) return undefined;

@@ -7,11 +7,11 @@ import { dirname, join, relative } from "node:path";
 import { mayReplaceResults, sourceFileText } from "../../compat/cli/index.ts";
 import type { Model } from "../../model/model.ts";
 import { writeAtomically } from "../../storage/atomic-file.ts";
-import { resultsFolder } from "../../storage/file-name.ts";
+import { defaultResultsFolder } from "../../storage/file-name.ts";
 import { isFolder, makeFolders, textOfFile } from "../../storage/folder/entries.ts";
 import { storedCommand } from "../../storage/folder/stored-command.ts";
-import { codeOf, withFileErrorContext } from "../../storage/results-error.ts";
-import { SOURCE_FILE } from "../../storage/run-folder.ts";
+import { systemErrorCode, withFileErrorContext } from "../../storage/results-error.ts";
+import { SCENARIO_PATHS_FILE } from "../../storage/run-folder.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /**
@@ -31,8 +31,8 @@ export function claimDefaultFolder(
   const source = `${[...paths, ...(variant === undefined ? [] : [`--variant ${variant}`])].join("\n")}\n`;
   const text = sourceFileText(source, models);
   for (let number = 1; ; number++) {
-    const folder = `${resultsFolder(name)}${number === 1 ? "" : `.${number}`}`;
-    const mark = join(folder, SOURCE_FILE);
+    const folder = `${defaultResultsFolder(name)}${number === 1 ? "" : `.${number}`}`;
+    const mark = join(folder, SCENARIO_PATHS_FILE);
     makeDefaultFolder(dirname(folder));
     makeDefaultFolder(folder);
     if (!isUsable(folder)) continue;
@@ -61,6 +61,6 @@ function claim(mark: string, source: string): void {
   try {
     writeFileSync(mark, source, { flag: "wx" });
   } catch (error) {
-    if (codeOf(error) !== "EEXIST") throw error;
+    if (systemErrorCode(error) !== "EEXIST") throw error;
   }
 }

@@ -7,7 +7,7 @@ const guards = new WeakSet<object>();
  * Patches `streams` so that they escape control characters and bidirectional overrides. The program's own
  * codes for color and for redrawing a line pass through.
  */
-export function guardOutput(...streams: NodeJS.WriteStream[]): void {
+export function sanitizeOutputStreams(...streams: NodeJS.WriteStream[]): void {
   for (const stream of streams) {
     if (guards.has(stream.write)) continue;
     const write = stream.write.bind(stream);

@@ -33,7 +33,7 @@ export interface Interrupt {
  * Handles termination signals until the program ends. `notify` is called once, to acknowledge the first
  * signal. A `timeLimit`, in seconds, acts like Ctrl-C.
  */
-export function onInterrupt(
+export function installInterruptHandlers(
   { timeLimit }: { readonly timeLimit?: number } = {},
   notify: (notice: string) => void = printStopping,
 ): Interrupt {

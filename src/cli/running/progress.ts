@@ -9,11 +9,11 @@ import {
   canRepaint,
   colorsOf,
   cursorUp,
-  widthOf,
+  terminalWidthOf,
 } from "../../report/terminal/appearance.ts";
 import { flooredAvailability } from "../../report/views/floor.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
-import { formatCount, formatWait } from "../../text/format/format.ts";
+import { formatCount, formatProgressTime } from "../../text/format/format.ts";
 import { joinEstimateAndInterval } from "../../text/format/rough.ts";
 import { escapeUnsafeCharacters } from "../../text/visible.ts";
 
@@ -115,7 +115,7 @@ export class ProgressPrinter {
       if (expected <= ANNOUNCED_SECONDS_MIN) return;
       this.clear();
       this.#out.write(
-        `${label}${formatCount(progress.of)} replications will take about ${formatWait(expected)}.\n`,
+        `${label}${formatCount(progress.of)} replications will take about ${formatProgressTime(expected)}.\n`,
       );
       return;
     }
@@ -171,7 +171,7 @@ export class ProgressPrinter {
   }
 
   #paint(progress: TimedProgress): void {
-    const columns = Math.max(0, widthOf(this.#out) - 1);
+    const columns = Math.max(0, terminalWidthOf(this.#out) - 1);
     const text = fittingText(progress, this.#label, this.#current, columns);
     const bar = this.#bar(progress, columns - text.length - GAP.length);
     // Move the cursor back up to the progress line, so that a later message can erase both that line and the
@@ -251,7 +251,7 @@ function workText(
   const seconds = overall === undefined && done > 0 ? (of - done) / rate : whole;
   // A pilot shows no remaining time, because the amount of work that follows it is known only when it ends.
   const isPilot = phase === "pilot" || phase === "learn";
-  const left = seconds === undefined || isPilot ? "" : `, ${formatWait(seconds)} left`;
+  const left = seconds === undefined || isPilot ? "" : `, ${formatProgressTime(seconds)} left`;
   const speed = rate >= 1 ? `${formatCount(rate)}/s` : `${formatCount(rate * 60)}/min`;
   return `${formatCount(done)} of ${formatCount(of)}${counted}, ${speed}${left}`;
 }

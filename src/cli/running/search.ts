@@ -6,7 +6,7 @@ import { jsonText } from "../../report/json/text.ts";
 import { defaultWorkers } from "../../runner/pool/default-workers.ts";
 import { version } from "../../version.ts";
 import type { SearchArguments } from "../options/search.ts";
-import { onInterrupt, printResumeHint, shouldPrintResult } from "./interrupt.ts";
+import { installInterruptHandlers, printResumeHint, shouldPrintResult } from "./interrupt.ts";
 import { writeHtmlReports } from "./pages.ts";
 import { withProgress } from "./progress.ts";
 import { render } from "./render.ts";
@@ -22,7 +22,7 @@ export async function searchAndReport<T extends SearchMetadata>(
   view: (result: T, written: string | undefined) => Document,
 ): Promise<void> {
   const { seed, confidence, workers = defaultWorkers() } = options;
-  const interrupt = onInterrupt(options);
+  const interrupt = installInterruptHandlers(options);
   const result = await withProgress(options.quiet, (show) =>
     search({
       seed,

@@ -6,9 +6,9 @@ import type { Shard } from "../../runner/checkpoints/job.ts";
 import type { RunnerOptions } from "../../runner/options.ts";
 import { shellWord } from "../../text/shell-word.ts";
 import { UsageError } from "../../usage-error.ts";
-import type { ReadScenario } from "../input/scenarios.ts";
+import type { CompiledInputScenario } from "../input/scenarios.ts";
 import { type RunArguments, runOptionsOf } from "../options/run.ts";
-import { onInterrupt } from "./interrupt.ts";
+import { installInterruptHandlers } from "./interrupt.ts";
 import { type ShowProgress, withProgress } from "./progress.ts";
 
 interface ShardArguments {
@@ -27,7 +27,7 @@ export async function executeShard(
 ): Promise<void> {
   if (folder === undefined)
     throw new UsageError("--shard requires --out; specify the same folder for all shards");
-  const interrupt = onInterrupt({ timeLimit });
+  const interrupt = installInterruptHandlers({ timeLimit });
   const isComplete = await withProgress(quiet, (show) => work(folder, interrupt.signal, show));
   process.stdout.write(
     isComplete
@@ -50,7 +50,7 @@ export function shardedReplications({ replications }: Pick<RunnerOptions, "repli
 
 /** Simulates one shard of a run (one scenario) or of a comparison (several scenarios). */
 export async function executeRunShard(
-  designs: readonly ReadScenario[],
+  designs: readonly CompiledInputScenario[],
   part: Shard,
   options: RunArguments,
 ): Promise<void> {

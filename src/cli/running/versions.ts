@@ -5,11 +5,11 @@
 import {
   type CompareOutcome,
   type ComparisonSetup,
-  compareExperiment,
+  runVariantComparison,
 } from "../../analysis/compare/compare.ts";
 import type { ImportSnapshot } from "../../import/changes.ts";
-import { type RunScenario, runScenario } from "../../runner/stored/scenario.ts";
-import { onInterrupt, printResumeHint } from "./interrupt.ts";
+import { describeScenarioForRun, type RunScenario } from "../../runner/stored/scenario.ts";
+import { installInterruptHandlers, printResumeHint } from "./interrupt.ts";
 import { withProgress } from "./progress.ts";
 
 /**
@@ -21,13 +21,15 @@ export async function simulateVersions(
   options: ComparisonSetup,
   controls: { readonly quiet?: boolean; readonly timeLimit?: number },
 ): Promise<CompareOutcome> {
-  const interrupt = onInterrupt(controls);
-  const variants = versions.map(({ resolved, model, scenario = runScenario(resolved, model) }) => ({
-    model,
-    scenario,
-  }));
+  const interrupt = installInterruptHandlers(controls);
+  const variants = versions.map(
+    ({ resolved, model, scenario = describeScenarioForRun(resolved, model) }) => ({
+      model,
+      scenario,
+    }),
+  );
   const outcome = await withProgress(controls.quiet, (show) =>
-    compareExperiment(variants, {
+    runVariantComparison(variants, {
       ...options,
       signal: interrupt.signal,
       onProgress: (progress, i) => show(progress, `${variants[i].model.name}: `),

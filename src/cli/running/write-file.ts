@@ -5,7 +5,7 @@
 import { accessSync, chmodSync, constants, lstatSync, writeFileSync } from "node:fs";
 import { SHELL_STREAM_PATH } from "../../scenario/load/read-file.ts";
 import { writeAtomically } from "../../storage/atomic-file.ts";
-import { codeOf, describeFileError, ResultsError } from "../../storage/results-error.ts";
+import { describeFileError, ResultsError, systemErrorCode } from "../../storage/results-error.ts";
 import { UsageError } from "../../usage-error.ts";
 
 const ERROR_MESSAGES: Readonly<Record<string, string>> = {
@@ -17,7 +17,7 @@ const ERROR_MESSAGES: Readonly<Record<string, string>> = {
 /**
  * Writes `text` to `file`. Throws a UsageError if that fails, or if the file exists and `replaces` is false.
  */
-export function writeNamedFile(file: string, text: string, replaces = true): void {
+export function writeOutputFile(file: string, text: string, replaces = true): void {
   try {
     if (SHELL_STREAM_PATH.test(file)) writeFileSync(file, text);
     else {
@@ -27,8 +27,8 @@ export function writeNamedFile(file: string, text: string, replaces = true): voi
     }
   } catch (error) {
     const cause = error instanceof ResultsError ? error.cause : error;
-    if (codeOf(cause) === "") throw error;
-    throw new UsageError(`${file}: ${ERROR_MESSAGES[codeOf(cause)] ?? describeFileError(cause)}`);
+    if (systemErrorCode(cause) === "") throw error;
+    throw new UsageError(`${file}: ${ERROR_MESSAGES[systemErrorCode(cause)] ?? describeFileError(cause)}`);
   }
 }
 

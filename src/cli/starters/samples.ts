@@ -18,4 +18,4 @@ export const SAMPLES = {
   ],
 } as const;
 
-export type Sample = keyof typeof SAMPLES;
+export type SampleName = keyof typeof SAMPLES;

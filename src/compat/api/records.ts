@@ -26,6 +26,6 @@ export function rawDataOf(service: object): ServiceAccumulator {
  * Unlinks the raw data from each result in `services`, so that it can be garbage-collected. The data is
  * large, and a program may keep many results.
  */
-export function releaseRecords(services: readonly object[]): void {
+export function releaseRawData(services: readonly object[]): void {
   for (const service of services) RECORDS.delete(service);
 }

@@ -10,18 +10,18 @@ import {
 import { metricRows } from "../../metrics/estimates/metric-rows.ts";
 import type { Result as CurrentResult } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
-import { rawDataOf, releaseRecords } from "./records.ts";
-import { objectiveFields, serviceFields } from "./service.ts";
+import { rawDataOf, releaseRawData } from "./records.ts";
+import { legacyObjectiveFieldsOf, legacyServiceFieldsOf } from "./service.ts";
 import type { Difference, LegacyResultFields, MetricRow, Result } from "./types.ts";
 
-export function compatibleResult(result: CurrentResult, { legacy }: Model): Result {
+export function withLegacyResultFields(result: CurrentResult, { legacy }: Model): Result {
   const enumerable = legacy !== undefined;
   for (const service of result.services) {
     const record = rawDataOf(service);
-    if (service.objective) addFields(service.objective, objectiveFields(service, record), enumerable);
-    addFields(service, serviceFields(service, record), enumerable);
+    if (service.objective) addFields(service.objective, legacyObjectiveFieldsOf(service, record), enumerable);
+    addFields(service, legacyServiceFieldsOf(service, record), enumerable);
   }
-  releaseRecords(result.services);
+  releaseRawData(result.services);
   return addFields(result, resultFields(result), enumerable) as Result;
 }
 
@@ -29,7 +29,7 @@ export function compatibleResult(result: CurrentResult, { legacy }: Model): Resu
  * Adds the API fields of release 0.1.0 to the runs and differences of a comparison. `models[i]` is the model
  * of `runs[i]`.
  */
-export function compatibleComparison(
+export function withLegacyComparisonFields(
   runs: readonly CurrentResult[],
   rows: readonly DifferenceRow[],
   models: readonly Model[],
@@ -45,7 +45,7 @@ export function compatibleComparison(
     };
     return addFields(row, fields, enumerable);
   });
-  return { runs: runs.map((result, i) => compatibleResult(result, models[i])), differences };
+  return { runs: runs.map((result, i) => withLegacyResultFields(result, models[i])), differences };
 }
 
 function resultFields(result: CurrentResult): LegacyResultFields {

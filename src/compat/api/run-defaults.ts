@@ -1,7 +1,7 @@
 /** The default method, run size and precision rules for scenario files of release 0.1.0. */
 
 import type { Model } from "../../model/model.ts";
-import type { Method } from "../../runner/method.ts";
+import type { SamplingMethod } from "../../runner/method.ts";
 import { forServicesWithSlo, isDefaultGoal, type PrecisionGoal } from "../../runner/precision.ts";
 
 type Settings = Pick<Model, "legacy">;
@@ -21,7 +21,10 @@ export const PRECISION_FROM_SCENARIO = Number.MAX_VALUE;
  * Otherwise it returns no options, so that the current defaults apply. Scenarios that run together must share
  * one sampling method and number of replications, and only the current defaults suit both formats.
  */
-export function legacyDefaults(models: readonly Settings[]): { method?: Method; replications?: number } {
+export function legacyDefaults(models: readonly Settings[]): {
+  method?: SamplingMethod;
+  replications?: number;
+} {
   const sizes = models.flatMap(({ legacy }) => legacy?.replications ?? []);
   return sizes.length === models.length ? { method: "plain", replications: Math.max(...sizes) } : {};
 }
@@ -30,7 +33,7 @@ export function legacyDefaults(models: readonly Settings[]): { method?: Method; 
  * Returns whether all scenarios are in the 0.1.0 format and at least one sets a target precision for a
  * service.
  */
-export function statesPrecision(models: readonly Settings[]): boolean {
+export function hasLegacyPrecisionTargets(models: readonly Settings[]): boolean {
   return (
     models.every(({ legacy }) => legacy !== undefined) &&
     models.some(({ legacy }) => Object.keys(legacy?.precision ?? {}).length > 0)
@@ -42,7 +45,7 @@ export function statesPrecision(models: readonly Settings[]): boolean {
  * service's own target. Any other non-default goal applies to the services with an SLO, or to all services if
  * none has one.
  */
-export function legacyGoal(goal: PrecisionGoal, { legacy, services }: Model): PrecisionGoal {
+export function legacyPrecisionGoal(goal: PrecisionGoal, { legacy, services }: Model): PrecisionGoal {
   if (legacy === undefined || isDefaultGoal(goal)) return goal;
   if (goal.precision === PRECISION_FROM_SCENARIO) {
     const stated = new Map(Object.entries(legacy.precision));

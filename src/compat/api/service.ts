@@ -18,7 +18,7 @@ import type {
 type Metrics = ServiceResult["metrics"];
 
 /** Returns the API fields that release 0.1.0 had for a service. */
-export function serviceFields(
+export function legacyServiceFieldsOf(
   { metrics, shares }: ServiceResult,
   record: ServiceAccumulator,
 ): LegacyServiceFields {
@@ -81,7 +81,7 @@ function yearsOf(metrics: Metrics, { yearly }: ServiceAccumulator): YearlyEstima
 }
 
 /** Returns the API fields that release 0.1.0 had for a service's SLO. The service must have an SLO. */
-export function objectiveFields(
+export function legacyObjectiveFieldsOf(
   { metrics }: ServiceResult,
   record: ServiceAccumulator,
 ): LegacyObjectiveFields {

@@ -4,14 +4,14 @@ export { mayReplaceResults, sourceFileText } from "./folder-mark.ts";
 export { withLegacyDefaults, withLegacySweepDefaults } from "./run-defaults.ts";
 
 /** Lazily loads the functions that add the 0.1.0 fields to the output of `--json`. */
-export function legacyJson(): Promise<typeof import("./json/index.ts")> {
+export function loadLegacyJsonModule(): Promise<typeof import("./json/index.ts")> {
   return import("./json/index.ts");
 }
 
 /**
- * Lazily loads the function that adds the 0.1.0 fields to `fit --json`. It is separate from `legacyJson` to
+ * Lazily loads the function that adds the 0.1.0 fields to `fit --json`. It is separate from `loadLegacyJsonModule` to
  * avoid loading the scenario reader.
  */
-export function legacyFitJson(): Promise<typeof import("./json/fit.ts")> {
+export function loadLegacyFitJsonModule(): Promise<typeof import("./json/fit.ts")> {
   return import("./json/fit.ts");
 }

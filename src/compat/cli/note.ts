@@ -1,7 +1,7 @@
 /** Prints a notice when a command reads scenario files in the 0.1.0 format. */
 import { resolve } from "node:path";
 import { onScenarioText } from "../../scenario/input-files.ts";
-import { parseRaw } from "../../scenario/load/load.ts";
+import { parseYamlMap } from "../../scenario/load/load.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
 import { shellWord } from "../../text/shell-word.ts";
 import { wrap } from "../../text/wrap.ts";
@@ -43,7 +43,7 @@ function isLegacyText(text: string, file: string): boolean {
   // Every 0.1.0 file has a `name` key, so this check avoids parsing most other files a second time.
   if (!/\bname["']?\s*:/.test(text)) return false;
   try {
-    return isLegacy(parseRaw(text, file).data);
+    return isLegacy(parseYamlMap(text, file).data);
   } catch (error) {
     // Print no notice for an invalid file, because the command itself reports the error.
     if (error instanceof ScenarioError) return false;

@@ -1,11 +1,11 @@
 /** The defaults of `run`, `compare` and `sweep` for scenario files of 0.1.0. */
 
 import type { Model } from "../../model/model.ts";
-import type { Method } from "../../runner/method.ts";
-import { legacyDefaults, PRECISION_FROM_SCENARIO, statesPrecision } from "../api/run-defaults.ts";
+import type { SamplingMethod } from "../../runner/method.ts";
+import { hasLegacyPrecisionTargets, legacyDefaults, PRECISION_FROM_SCENARIO } from "../api/run-defaults.ts";
 
 interface SizeOptions {
-  readonly method?: Method;
+  readonly method?: SamplingMethod;
   readonly replications?: number;
   readonly precision?: number;
 }
@@ -23,7 +23,7 @@ export function withLegacyDefaults<Options extends SizeOptions>(
 ): Options {
   const { method, replications } = legacyDefaults(models);
   const hasSize = options.replications !== undefined || options.precision !== undefined;
-  const size = statesPrecision(models) ? { precision: PRECISION_FROM_SCENARIO } : { replications };
+  const size = hasLegacyPrecisionTargets(models) ? { precision: PRECISION_FROM_SCENARIO } : { replications };
   return { ...options, method: options.method ?? method, ...(!hasSize && size) };
 }
 

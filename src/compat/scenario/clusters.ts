@@ -2,13 +2,18 @@
  * Translates a cluster from the 0.1.0 scenario format to the current one: its hosts, its instances with their
  * placement rules, and platform options.
  */
-import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
+import { MACHINE_PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import { valueAt } from "../../scenario/paths.ts";
 import { lowestClockRate } from "./defaults.ts";
-import { dependOnAge, effectOf, type FailureOwner, failuresOf, timeOf } from "./failures.ts";
+import {
+  type FailureOwner,
+  hasAgeDependentFailures,
+  translateFailureEffect,
+  translateFailures,
+  translateTimeDistribution,
+} from "./failures.ts";
 import {
   amountOf,
-  compact,
   entriesOf,
   hertzOf,
   hostGroupsOf,
@@ -18,24 +23,25 @@ import {
   oneOrList,
   percent,
   rounded,
+  withoutUndefinedValues,
 } from "./old.ts";
 import type { DomainTranslator } from "./places.ts";
-import { type Disks, disksOf } from "./stores.ts";
+import { type TranslatedStorage, translateStorage } from "./stores.ts";
 
 export interface TranslationContext extends Omit<FailureOwner, "kind"> {
   readonly places: DomainTranslator;
 }
 
 /** Translates one cluster from the 0.1.0 scenario format to the current one. */
-export function clusterOf(cluster: OldYamlMap, context: TranslationContext): OldYamlMap {
+export function translateCluster(cluster: OldYamlMap, context: TranslationContext): OldYamlMap {
   const { platform, evc, pools, management, rebalancing, admission, placement, proactive, migration } =
     cluster;
   const { hosts, array } = hostsOf(cluster, context);
   const clock = lowestClockRate(mapOf(cluster.hosts));
-  const disks = disksOf(cluster, context.places);
+  const disks = translateStorage(cluster, context.places);
   const instances = instancesOf(cluster, clock, disks, context);
   const { cpuOvercommit: cpu, memoryOvercommit: memory } = mapOf(placement);
-  return compact({
+  return withoutUndefinedValues({
     platform,
     management: management ?? "none",
     storage: array ?? disks.ofCluster,
@@ -46,7 +52,8 @@ export function clusterOf(cluster: OldYamlMap, context: TranslationContext): Old
     recovery: recoveryOf(cluster),
     rebalancing: rebalancingOf(String(platform), mapOf(rebalancing)),
     spare: spareOf(String(platform), mapOf(admission)),
-    overcommit: cpu === undefined && memory === undefined ? undefined : compact({ cpu, memory }),
+    overcommit:
+      cpu === undefined && memory === undefined ? undefined : withoutUndefinedValues({ cpu, memory }),
     migration: mapOf(migration).enabled === false ? "none" : undefined,
     proactive: mapOf(proactive).mode === "off" ? "none" : mapOf(proactive).mode,
     hosts,
@@ -100,22 +107,22 @@ function hostsOf(
     const of = (value: unknown) => (value === "instance" && instances !== undefined ? undefined : value);
     return [
       name,
-      compact({
+      withoutUndefinedValues({
         count,
         instances,
         cpu: of(cores),
         memory: of(memory),
         network: netBandwidth(network, otherTraffic, platform),
-        reserved: reserved === undefined ? undefined : compact({ cpu: kept, memory: held }),
+        reserved: reserved === undefined ? undefined : withoutUndefinedValues({ cpu: kept, memory: held }),
         in: oneOrList(dependencies[i].in),
         needs: oneOrList(needs),
-        start: of(timeOf(boot)),
+        start: of(translateTimeDistribution(boot)),
         joins,
-        age: dependOnAge(spec.failures) ? age : undefined,
+        age: hasAgeDependentFailures(spec.failures) ? age : undefined,
         numa,
         hugePages,
         generation,
-        failures: failuresOf(without(spec.failures, bad), { ...context, kind: "host" }),
+        failures: translateFailures(without(spec.failures, bad), { ...context, kind: "host" }),
       }),
     ];
   });
@@ -148,11 +155,11 @@ function resourcesOf(spec: unknown, clock: number): OldYamlMap | undefined {
   if (!isMap(spec)) return undefined;
   const { cpu, memory } = spec;
   const hertz = hertzOf(cpu);
-  return compact({ cpu: hertz === undefined ? cpu : rounded(hertz / clock), memory });
+  return withoutUndefinedValues({ cpu: hertz === undefined ? cpu : rounded(hertz / clock), memory });
 }
 
 function poolOf({ shares, reservation }: OldYamlMap, clock: number): OldYamlMap {
-  return compact({
+  return withoutUndefinedValues({
     shares: shares === "normal" ? undefined : shares,
     reserved: resourcesOf(reservation, clock),
   });
@@ -161,7 +168,7 @@ function poolOf({ shares, reservation }: OldYamlMap, clock: number): OldYamlMap 
 function instancesOf(
   { instances, rules, platform }: OldYamlMap,
   clock: number,
-  disks: Disks,
+  disks: TranslatedStorage,
   { places }: TranslationContext,
 ): Record<string, Record<string, unknown>> {
   const result = Object.fromEntries(
@@ -179,7 +186,11 @@ function instancesOf(
       const group = result[member];
       if (pin !== undefined) group.in = oneOrList([to].flat());
       else if (spread !== undefined)
-        group.spread = compact({ over, skew: maxSkew ?? 1, strict: strength === "must" ? true : undefined });
+        group.spread = withoutUndefinedValues({
+          over,
+          skew: maxSkew ?? 1,
+          strict: strength === "must" ? true : undefined,
+        });
       else if (strength === "must") group.apart = over;
       else group.spread = over;
     }
@@ -187,7 +198,12 @@ function instancesOf(
   return result;
 }
 
-function groupOf(spec: OldYamlMap, platform: unknown, clock: number, disks: Disks): Record<string, unknown> {
+function groupOf(
+  spec: OldYamlMap,
+  platform: unknown,
+  clock: number,
+  disks: TranslatedStorage,
+): Record<string, unknown> {
   const {
     count,
     cpu,
@@ -206,7 +222,7 @@ function groupOf(spec: OldYamlMap, platform: unknown, clock: number, disks: Disk
     workingSet,
     demand,
   } = spec;
-  return compact({
+  return withoutUndefinedValues({
     count,
     cpu,
     memory,
@@ -214,7 +230,7 @@ function groupOf(spec: OldYamlMap, platform: unknown, clock: number, disks: Disk
     pool,
     priority: priority === "disabled" ? undefined : priority,
     recovery: priority === "disabled" ? "none" : undefined,
-    start: timeOf(start),
+    start: translateTimeDistribution(start),
     storage: disks.ofGroup(spec),
     disk,
     eviction,
@@ -302,9 +318,9 @@ function spareOf(platform: string, admission: OldYamlMap): unknown {
  * Translates an entry of a 0.1.0 script to the current format. The old keys `slow` and `losesDisks` become
  * part of `effect`.
  */
-export function scriptLine({ slow, effect, losesDisks, ...line }: OldYamlMap): OldYamlMap {
-  return compact({
+export function translateScriptEntry({ slow, effect, losesDisks, ...line }: OldYamlMap): OldYamlMap {
+  return withoutUndefinedValues({
     ...line,
-    effect: effectOf({ effect, slow, diskLoss: losesDisks === true ? "100%" : undefined }),
+    effect: translateFailureEffect({ effect, slow, diskLoss: losesDisks === true ? "100%" : undefined }),
   });
 }

@@ -2,24 +2,24 @@
 import type { Model } from "../../model/model.ts";
 import { type KeyPath, pathText, valueAt } from "../../scenario/paths.ts";
 import { isLegacy } from "./detect.ts";
-import { leavesOf } from "./explained.ts";
-import { layOut } from "./layout.ts";
+import { leafPathsOf } from "./explained.ts";
+import { formatConvertedScenario } from "./layout.ts";
 import { settingsChangedByConversion } from "./losses.ts";
-import { isMap, isSame, mapOf, type OldYamlMap } from "./old.ts";
-import type { Legacy } from "./open.ts";
+import { hasSameJson, isMap, mapOf, type OldYamlMap } from "./old.ts";
+import type { LegacyScenario } from "./open.ts";
 import { simplify } from "./simplify.ts";
 import { translate } from "./translate.ts";
 import { overridesBetween } from "./variants.ts";
 
 /** The functions of the scenario loader and compiler that `quorate convert` needs. */
-export interface Language {
+export interface ConversionTools {
   /** The scenario's name in the current format, which is derived from the file name. */
   readonly ownName: string;
   /**
    * Compiles a file in the 0.1.0 format, with random failures enabled even if the file disables them. Throws
    * a ScenarioError if the file is invalid.
    */
-  readonly open: (text: string, variant?: string) => { legacy: Legacy; model: Model };
+  readonly open: (text: string, variant?: string) => { legacy: LegacyScenario; model: Model };
   /** Compiles a scenario in the current format. Returns undefined if it is invalid. */
   readonly modelOf: (scenario: object) => Model | undefined;
   /**
@@ -41,7 +41,7 @@ interface Converted {
  * equal their defaults. A comment at the top names every key that was not carried over. `written` is the
  * parsed `text`. A text that is already in the current format is returned unchanged.
  */
-export function convert(text: string, written: OldYamlMap, language: Language): string {
+export function convert(text: string, written: OldYamlMap, language: ConversionTools): string {
   if (!isLegacy(written)) return text;
   const convertSingle = (variant?: string, base?: OldYamlMap) =>
     converted(language.open(text, variant), language, base);
@@ -52,7 +52,7 @@ export function convert(text: string, written: OldYamlMap, language: Language): 
   const variants = Object.keys(mapOf(written.variants)).map((name) => {
     const variant = convertSingle(name, base.scenario);
     for (const [path, value] of variant.lost)
-      if (!base.lost.has(path) || !isSame(value, base.lost.get(path)))
+      if (!base.lost.has(path) || !hasSameJson(value, base.lost.get(path)))
         lost.push(`${path} in variants.${name}`);
     if (base.isValid && !variant.isValid) invalid.push(`variants.${name}`);
     const [before, after] = variant.isValid
@@ -69,12 +69,12 @@ export function convert(text: string, written: OldYamlMap, language: Language): 
   ];
   const complete =
     written.variants === undefined ? scenario : { ...scenario, variants: Object.fromEntries(variants) };
-  return layOut(complete, text.replaceAll("\r\n", "\n"), notes.join("\n"));
+  return formatConvertedScenario(complete, text.replaceAll("\r\n", "\n"), notes.join("\n"));
 }
 
 function converted(
-  { legacy, model }: ReturnType<Language["open"]>,
-  language: Language,
+  { legacy, model }: ReturnType<ConversionTools["open"]>,
+  language: ConversionTools,
   base?: OldYamlMap,
 ): Converted {
   const { written, settings, expansion, recordings } = legacy;
@@ -89,7 +89,7 @@ function converted(
       : undefined);
   const differing =
     comparable === undefined
-      ? legacy.applied.flatMap((path) => leavesOf(valueAt(expansion.expanded, path), path))
+      ? legacy.applied.flatMap((path) => leafPathsOf(valueAt(expansion.expanded, path), path))
       : settingsChangedByConversion(settings, model, comparable);
   const paths: KeyPath[] = [
     ...legacy.applied.filter((path) => path[0] === "replications" || path.at(-1) === "precision"),

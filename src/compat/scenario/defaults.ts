@@ -25,7 +25,7 @@ const KUBEVIRT: OldPlatform = {
 };
 
 /** The defaults that release 0.1.0 had for each of its platforms, keyed by the platform's name. */
-export const PLATFORMS: Readonly<Record<string, OldPlatform>> = {
+export const OLD_PLATFORM_DEFAULTS: Readonly<Record<string, OldPlatform>> = {
   vsphere: { methods: ["ha"], storage: "shared", replicas: 2 },
   openstack: { methods: ["none", "operator", "masakari"], storage: "shared", replicas: 3 },
   kubevirt: KUBEVIRT,
@@ -52,11 +52,11 @@ export function storesOf<T extends object>(
  * strategy. The current catalog has no defaults for that case, and without them the strategy would never move
  * an instance.
  */
-export function strategyDefaults(
+export function oldRebalancingDefaults(
   platform: string,
   strategy: string | undefined,
 ): Readonly<Record<string, number>> {
-  const { methods, hasPlainStores } = PLATFORMS[platform];
+  const { methods, hasPlainStores } = OLD_PLATFORM_DEFAULTS[platform];
   if (strategy === "drs") return hasPlainStores ? {} : { threshold: 3 };
   if (platform === "openshift")
     return strategy === undefined || strategy === "deviation" ? {} : { above: 0.5, below: 0.2 };
@@ -68,7 +68,7 @@ export function strategyDefaults(
 const CUT_OFF = ["switch", "router", "network", "load-balancer"];
 
 /** The levels (kinds) of failure domain that were built into release 0.1.0. */
-export const LEVELS: readonly string[] = [
+export const BUILT_IN_DOMAIN_LEVELS: readonly string[] = [
   ...["region", "zone", "site", "room", "row", "power-feed", "cooling", "rack", "hardware-batch"],
   ...CUT_OFF,
   ...["management", "storage-backend"],

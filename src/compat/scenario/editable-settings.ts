@@ -3,8 +3,8 @@
  * have different paths.
  */
 import { parsePath, pathText, valueAt } from "../../scenario/paths.ts";
-import { PLATFORMS } from "./defaults.ts";
-import type { Legacy } from "./open.ts";
+import { OLD_PLATFORM_DEFAULTS } from "./defaults.ts";
+import type { LegacyScenario } from "./open.ts";
 import { oldPathOf } from "./positions.ts";
 
 interface Field {
@@ -21,13 +21,13 @@ interface Field {
  */
 export function withOldPaths<T extends Field>(
   fields: readonly T[],
-  { written, expansion, translation, settings }: Legacy,
+  { written, expansion, translation, settings }: LegacyScenario,
 ): T[] {
   const found = fields.flatMap((field): T[] => {
     const path = expansion.writtenAt(oldPathOf(parsePath(field.path), expansion.expanded, translation));
     const value = valueAt(written, path);
     if (path.at(-1) === "method") {
-      const { methods } = PLATFORMS[settings.clusters[path[1]].platform];
+      const { methods } = OLD_PLATFORM_DEFAULTS[settings.clusters[path[1]].platform];
       return methods.length === 1
         ? []
         : [{ ...field, path: pathText(path), value: String(value ?? ""), choices: ["", ...methods] }];

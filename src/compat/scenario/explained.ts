@@ -3,19 +3,19 @@
  * translated to the current scenario format, and the 0.1.0 settings that bypass translation and are applied
  * directly to the compiled model.
  */
-import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
-import type { Options } from "../../catalog/platforms/platform.ts";
+import { MACHINE_PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
+import type { PlatformOptions } from "../../catalog/platforms/platform.ts";
 import { type KeyPath, parsePath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
 import type { ExplainedValue } from "../../scenario/schema/config-node.ts";
 import { POLICY_SETTINGS } from "../../scenario/schema/policies.ts";
 import type { Scenario } from "../../scenario/schema/scenario.ts";
-import { type Settings, shortText } from "../../scenario/schema/type.ts";
+import { formatValueForDisplay, type Settings } from "../../scenario/schema/type.ts";
 import { policyValuesOf } from "./apply/policies.ts";
-import { maintenanceOf } from "./apply/stores.ts";
+import { datastoreMaintenancePolicy } from "./apply/stores.ts";
 import { storesOf } from "./defaults.ts";
-import { type Defaults, quorumDefaults, storeDefaults } from "./inherited.ts";
+import { type ExplainedDefaults, quorumDefaults, storeDefaults } from "./inherited.ts";
 import { isMap, mapOf, percent } from "./old.ts";
-import type { Legacy } from "./open.ts";
+import type { LegacyScenario } from "./open.ts";
 import { oldPathOf } from "./positions.ts";
 
 const FAMILIES = [
@@ -37,7 +37,7 @@ const FAMILIES = [
  * `clusters.NAME.policies`.
  */
 export function effectiveValues(
-  legacy: Legacy,
+  legacy: LegacyScenario,
   scenario: Scenario,
   translated: readonly ExplainedValue[],
 ): ExplainedValue[] {
@@ -49,7 +49,7 @@ export function effectiveValues(
     const depth = Math.min(path[0] === "clusters" && path.length > 4 ? 4 : 2, path.length - 1);
     rows.set(pathText(path), { ...row, section: pathText(path.slice(0, depth)), path: pathText(path) });
   };
-  const putDefaults = (path: KeyPath, { explained }: Defaults<unknown>) => {
+  const putDefaults = (path: KeyPath, { explained }: ExplainedDefaults<unknown>) => {
     for (const [key, row] of explained) put([...path, key], row);
   };
   const policies = new Set<string>();
@@ -64,7 +64,7 @@ export function effectiveValues(
         [...path, "policies", policy, key],
         written === undefined
           ? { value: byDefault, origin: "default", source: "the default of version 0.1.0", meaning }
-          : { value: shortText(written), origin: "set by you", meaning },
+          : { value: formatValueForDisplay(written), origin: "set by you", meaning },
       );
       policies.add(pathText([...path, policy, key]));
     }
@@ -77,7 +77,7 @@ export function effectiveValues(
       if (storeSettings.domain !== undefined) continue;
       const defaults = storeDefaults(spec.platform, store, storeSettings);
       putDefaults([...path, "storage", store], defaults);
-      const value = maintenanceOf(defaults.values.maintenance, spec.maintenance?.keepsVolumes);
+      const value = datastoreMaintenancePolicy(defaults.values.maintenance, spec.maintenance?.keepsVolumes);
       if (value !== defaults.values.maintenance)
         put([...path, "storage", store, "maintenance"], {
           value,
@@ -89,10 +89,10 @@ export function effectiveValues(
   for (const name of Object.keys(legacy.settings.quorums ?? {}))
     putDefaults(["quorums", name], quorumDefaults(name));
   for (const applied of legacy.applied.filter((path) => !policies.has(pathText(path))))
-    for (const path of leavesOf(valueAt(expanded, applied), applied)) {
+    for (const path of leafPathsOf(valueAt(expanded, applied), applied)) {
       const { meaning } = rows.get(pathText(path)) ?? {};
       put(path, {
-        value: shortText(valueAt(expanded, path)),
+        value: formatValueForDisplay(valueAt(expanded, path)),
         origin: "set by you",
         ...(meaning && { meaning }),
       });
@@ -122,7 +122,7 @@ function optionsFor(
   set: readonly { policy: string; key: string }[],
 ): KeyPath[] {
   const platform = CURRENT.find(({ name }) => name === cluster.on.name);
-  const options: Readonly<Record<"platform" | "recovery" | "rebalancing", Options | undefined>> = {
+  const options: Readonly<Record<"platform" | "recovery" | "rebalancing", PlatformOptions | undefined>> = {
     platform: platform?.options,
     recovery: platform?.recovery[cluster.recovery.name]?.settings,
     rebalancing: platform?.rebalancing[cluster.rebalancing.name]?.settings,
@@ -139,10 +139,10 @@ function optionsFor(
 }
 
 /** Returns the paths of all scalars, lists and distributions within `value`, which is at `path`. */
-export function leavesOf(value: unknown, path: KeyPath): KeyPath[] {
+export function leafPathsOf(value: unknown, path: KeyPath): KeyPath[] {
   const keys = Object.keys(mapOf(value));
   if (!isMap(value) || (keys.length === 1 && FAMILIES.includes(keys[0]))) return [path];
-  return keys.flatMap((key) => leavesOf(value[key], [...path, key]));
+  return keys.flatMap((key) => leafPathsOf(value[key], [...path, key]));
 }
 
 const SECTIONS = [
@@ -159,8 +159,8 @@ const SECTIONS = [
  * Returns the scenario with its defaults filled in, using the key paths of release 0.1.0, so that `--set` can
  * refer to those paths.
  */
-export function effectiveByOldPath(
-  { written, expansion, translation }: Legacy,
+export function oldScenarioWithDefaults(
+  { written, expansion, translation }: LegacyScenario,
   values: readonly ExplainedValue[],
 ): RawMap {
   const tree = structuredClone(written) as RawMap;

@@ -1,15 +1,24 @@
 /** Translates failure modes and time distributions from the 0.1.0 scenario format to the current one. */
 import { FIELD_DATA } from "../../catalog/field-data/index.ts";
 import { exp, log1p } from "../../statistics/numerics/elementary.ts";
-import { amountOf, compact, isMap, isSame, mapOf, type OldYamlMap, percent, rounded } from "./old.ts";
+import {
+  amountOf,
+  hasSameJson,
+  isMap,
+  mapOf,
+  type OldYamlMap,
+  percent,
+  rounded,
+  withoutUndefinedValues,
+} from "./old.ts";
 
 /** The 95th percentile of the standard normal distribution. */
 const Z_95 = 1.6448536269514722;
 
 /** Translates a time distribution: for example, `{uniform: {min: 1h, max: 6h}}` becomes `1h..6h`. */
-export function timeOf(value: unknown): unknown {
+export function translateTimeDistribution(value: unknown): unknown {
   if (!isMap(value)) return value;
-  const [[family, parameters]] = Object.entries(withoutRepetition(value));
+  const [[family, parameters]] = Object.entries(withoutDuplicateParameters(value));
   if (family === "fixed") return parameters;
   if (family === "uniform" && isMap(parameters)) return `${parameters.min}..${parameters.max}`;
   if (family === "lognormal") return lognormalOf(mapOf(parameters));
@@ -25,9 +34,9 @@ export function timeOf(value: unknown): unknown {
  * prints them both at the top level and under the key `lognormal`. Only the key `lognormal` is kept, because
  * that is the 0.1.0 form.
  */
-export function withoutRepetition(distribution: OldYamlMap): OldYamlMap {
+export function withoutDuplicateParameters(distribution: OldYamlMap): OldYamlMap {
   const { lognormal, ...parameters } = distribution;
-  return isSame(lognormal, parameters) ? { lognormal } : distribution;
+  return hasSameJson(lognormal, parameters) ? { lognormal } : distribution;
 }
 
 /** Converts a lognormal's mean and coefficient of variation to its median and 95th percentile. */
@@ -52,14 +61,16 @@ function hazardOf(steps: unknown, units = 1): OldYamlMap {
     .map(({ until, rate, mtbf }) => {
       const perSecond = rate === undefined ? 1 / amountOf(mtbf, "duration") : amountOf(rate, "eventRate");
       const asWritten = units === 1 ? (rate ?? mtbf) : `${rounded(1 / perSecond / units)}s`;
-      return compact({ until, mtbf: perSecond === 0 ? "1e30y" : asWritten });
+      return withoutUndefinedValues({ until, mtbf: perSecond === 0 ? "1e30y" : asWritten });
     });
   return { hazard };
 }
 
 function mixtureOf(parts: readonly OldYamlMap[]): OldYamlMap {
   const total = parts.reduce((sum, { weight }) => sum + Number(weight), 0);
-  return mapByPercentage(parts.map(({ weight, ...part }) => [Number(weight) / total, timeOf(part)]));
+  return mapByPercentage(
+    parts.map(({ weight, ...part }) => [Number(weight) / total, translateTimeDistribution(part)]),
+  );
 }
 
 /**
@@ -79,7 +90,7 @@ export function mapByPercentage(parts: readonly (readonly [number, unknown])[]):
 const EFFECTS: OldYamlMap = { isolate: "isolated", partition: "partitioned", stall: "hanging" };
 
 /** Translates the 0.1.0 keys `effect`, `slow` and `diskLoss` to the value of the current key `effect`. */
-export function effectOf({ effect, slow, diskLoss }: OldYamlMap): unknown {
+export function translateFailureEffect({ effect, slow, diskLoss }: OldYamlMap): unknown {
   if (effect === "slow") return { slow };
   if (typeof effect === "string" && effect !== "down") return EFFECTS[effect] ?? effect;
   if (diskLoss === undefined) return effect;
@@ -106,7 +117,7 @@ export interface FailureOwner {
   readonly levelCalled: (level: unknown) => unknown;
   /**
    * The effect that losing the failure domain has on its hosts. It is set only if it differs from the default
-   * for that kind of domain. `failuresOf` copies it into each failure mode that it converts to the current
+   * for that kind of domain. `translateFailures` copies it into each failure mode that it converts to the current
    * format.
    */
   readonly effect?: unknown;
@@ -116,7 +127,7 @@ export interface FailureOwner {
  * Translates the `failures` of a host group or failure domain from the 0.1.0 scenario format to the current
  * one.
  */
-export function failuresOf(failures: unknown, owner: FailureOwner): unknown {
+export function translateFailures(failures: unknown, owner: FailureOwner): unknown {
   if (failures === undefined && owner.kind === "host") return undefined;
   const { from, ...modes } = typeof failures === "string" ? { from: failures } : mapOf(failures);
   const inherited = FIELD_DATA.find(({ name }) => name === from)?.kinds[owner.kind] ?? {};
@@ -132,7 +143,7 @@ export function failuresOf(failures: unknown, owner: FailureOwner): unknown {
  * Returns whether the component's age matters, which it does if any of its `failures` lists more than one
  * annual failure rate under `ageing.afr`.
  */
-export function dependOnAge(failures: unknown): boolean {
+export function hasAgeDependentFailures(failures: unknown): boolean {
   return Object.values(mapOf(failures)).some(
     (failure) => [mapOf(mapOf(failure).ageing).afr].flat().length > 1,
   );
@@ -143,19 +154,19 @@ function failureOf(failure: OldYamlMap, { kind, crews, levelCalled, effect }: Fa
   const { afr: byYear, steps } = mapOf(failure.ageing);
   const first = kind === "host" ? crews[0] : undefined;
   const hasLifetime = steps !== undefined || (lifetime !== undefined && lifetime !== "never");
-  return compact({
+  return withoutUndefinedValues({
     mtbf,
     afr: afr ?? byYear,
     fit,
-    lifetime: steps === undefined ? timeOf(lifetime) : hazardOf(steps, Number(units ?? 1)),
+    lifetime: steps === undefined ? translateTimeDistribution(lifetime) : hazardOf(steps, Number(units ?? 1)),
     renewed: kind === "host" && hasLifetime ? "repair" : undefined,
     count: steps === undefined ? units : undefined,
     mttr,
-    repair: timeOf(repair),
+    repair: translateTimeDistribution(repair),
     by: crew === first ? undefined : (crew ?? "nobody"),
     hits: commonCause === undefined ? undefined : hitsOf(mapOf(commonCause), levelCalled),
-    effect: effect ?? effectOf(failure),
-    warning: isMap(warning) ? { ...warning, ahead: timeOf(warning.ahead) } : undefined,
+    effect: effect ?? translateFailureEffect(failure),
+    warning: isMap(warning) ? { ...warning, ahead: translateTimeDistribution(warning.ahead) } : undefined,
   });
 }
 
@@ -164,8 +175,8 @@ function hitsOf(
   levelCalled: FailureOwner["levelCalled"],
 ): OldYamlMap {
   const { mtbf, probability: chance, lethal } = mapOf(shocks);
-  return compact({
-    shocks: shocks && compact({ mtbf, chance, lethal: mapOf(lethal).mtbf }),
+  return withoutUndefinedValues({
+    shocks: shocks && withoutUndefinedValues({ mtbf, chance, lethal: mapOf(lethal).mtbf }),
     ...model,
     among: among === undefined || among === "all" ? among : levelCalled(among),
   });

@@ -3,14 +3,14 @@
 import { majority } from "../../model/structure/terms.ts";
 import { type KeyPath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
 import type { Diagnostic } from "../../scenario/schema/config-node.ts";
-import { suggestion } from "../../text/nearest.ts";
-import { compact, entriesOf, mapOf, type OldYamlMap } from "./old.ts";
+import { spellingSuggestionText } from "../../text/nearest.ts";
+import { entriesOf, mapOf, type OldYamlMap, withoutUndefinedValues } from "./old.ts";
 
 /**
  * A 0.1.0 scenario whose hosted control planes have been expanded into instances, rules, quorums and
  * services.
  */
-export interface Expansion {
+export interface HostedPlaneExpansion {
   readonly expanded: OldYamlMap;
   readonly errors: readonly Diagnostic[];
   /** Maps a key path in `expanded` to the path in the user's file from which that key was generated. */
@@ -28,7 +28,7 @@ export interface Expansion {
 }
 
 /** Expands the `hostedControlPlanes` of `old`, which must have passed the grammar check. */
-export function expandHosted(old: OldYamlMap): Expansion {
+export function expandHostedControlPlanes(old: OldYamlMap): HostedPlaneExpansion {
   const { hostedControlPlanes, ...rest } = old;
   const expanded: RawMap = hostedControlPlanes === undefined ? rest : structuredClone(rest);
   const errors: Diagnostic[] = [];
@@ -56,7 +56,7 @@ export function expandHosted(old: OldYamlMap): Expansion {
     const cluster = String(spec.cluster);
     const clusters = Object.keys(mapOf(old.clusters));
     if (!clusters.includes(cluster)) {
-      const message = `there is no cluster "${cluster}"; ${suggestion(cluster, clusters)}`;
+      const message = `there is no cluster "${cluster}"; ${spellingSuggestionText(cluster, clusters)}`;
       errors.push({ path: [...from, "cluster"], message });
       continue;
     }
@@ -74,7 +74,7 @@ export function expandHosted(old: OldYamlMap): Expansion {
       add(["quorums", tenant], { members: { instances: `${cluster}/${tenant}-etcd` } }, from, i > 0);
       const requires = [{ quorum: tenant }, { instances: `${cluster}/${tenant}-api`, atLeast: 1 }];
       const { objective, precision } = spec;
-      add(["services", tenant], compact({ requires, objective, precision }), from, i > 0);
+      add(["services", tenant], withoutUndefinedValues({ requires, objective, precision }), from, i > 0);
       tenants.set(tenant, name);
     }
     const pin = names.flatMap((tenant) => [`${tenant}-etcd`, `${tenant}-api`]);

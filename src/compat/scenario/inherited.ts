@@ -1,18 +1,18 @@
 /** Looks up the current defaults for the datastore and quorum settings that a 0.1.0 file omits. */
 
-import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
+import { MACHINE_PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import type { EnginePolicies } from "../../catalog/platforms/platform.ts";
 import type { Quorum } from "../../model/quorums.ts";
 import { parsePath } from "../../scenario/paths.ts";
 import { ConfigNode, type ExplainedValue, ReadContext } from "../../scenario/schema/config-node.ts";
 import { service } from "../../scenario/schema/services.ts";
 import { storageTypeFor } from "../../scenario/schema/storage.ts";
-import { PLATFORMS } from "./defaults.ts";
+import { OLD_PLATFORM_DEFAULTS } from "./defaults.ts";
 import type { OldStore } from "./grammar/clusters.ts";
-import { compact } from "./old.ts";
-import { storeKindOf } from "./stores.ts";
+import { withoutUndefinedValues } from "./old.ts";
+import { storageProductOf } from "./stores.ts";
 
-export interface Defaults<T> {
+export interface ExplainedDefaults<T> {
   readonly values: T;
   /** The row that `quorate explain` prints for each default, indexed by the setting's key. */
   readonly explained: ReadonlyMap<string, ExplainedValue>;
@@ -26,10 +26,10 @@ export function storeDefaults(
   platform: string,
   name: string,
   spec: OldStore,
-): Defaults<EnginePolicies["store"]> {
-  const { kind, hasWitnesses } = storeKindOf(platform, name);
-  const { replicas, hasPlainStores } = PLATFORMS[platform];
-  const written = compact({
+): ExplainedDefaults<EnginePolicies["store"]> {
+  const { kind, hasWitnesses } = storageProductOf(platform, name);
+  const { replicas, hasPlainStores } = OLD_PLATFORM_DEFAULTS[platform];
+  const written = withoutUndefinedValues({
     copies: spec.replicas ?? replicas,
     witness: hasWitnesses ? spec.witnesses : undefined,
   });
@@ -65,7 +65,7 @@ export function storeDefaults(
  * Returns the default settings of a quorum group, which depend on its name, such as `etcd`. If the name is
  * invalid in the current scenario format, returns the defaults of etcd.
  */
-export function quorumDefaults(name: string): Defaults<Omit<Quorum, "name" | "members">> {
+export function quorumDefaults(name: string): ExplainedDefaults<Omit<Quorum, "name" | "members">> {
   const reading = new ReadContext();
   const { quorum = {} } = new ConfigNode(reading, [], { quorum: { [name]: "voters" } }).read(service);
   if (reading.diagnostics.length > 0 && name !== "etcd") return quorumDefaults("etcd");

@@ -26,7 +26,7 @@ const MOVED: Readonly<Record<string, string>> = {
  * Formats `scenario` as YAML and copies into it the comments of the original YAML text, `from`. Adds `note`
  * as a comment at the top.
  */
-export function layOut(scenario: object, from: string, note: string): string {
+export function formatConvertedScenario(scenario: object, from: string, note: string): string {
   const document = new Document(scenario, { aliasDuplicateObjects: false });
   const old = parseDocument(from);
   document.comment = old.comment ?? old.contents?.comment ?? null;

@@ -1,6 +1,6 @@
 /** Suggests the current replacement for each scenario key of release 0.1.0 that has changed. */
 import { isMap } from "./old.ts";
-import { kindOf } from "./places.ts";
+import { currentDomainKindOf } from "./places.ts";
 
 /** The advice to show to a user who writes a scenario key of release 0.1.0. */
 interface KeyAdvice {
@@ -70,7 +70,8 @@ const IS_DEFAULT = "remove it, because this is the default";
  */
 const BY_VALUE: Readonly<Record<string, (value: unknown, cluster: string) => KeyAdvice | string>> = {
   requires: (terms) => write("needs", needsOf(terms)),
-  level: (level) => write("kind", kindOf({ level }), ", or omit it if the name implies the kind"),
+  level: (level) =>
+    write("kind", currentDomainKindOf({ level }), ", or omit it if the name implies the kind"),
   randomFaults: (isOn) => (isOn === true ? IS_DEFAULT : write("only", "script")),
   losesDisks: (isOn) => (isOn === false ? IS_DEFAULT : write("effect", "destroyed")),
   crew: (name) => write("by", typeof name === "string" ? name : "nobody"),

@@ -21,7 +21,7 @@ export function entriesOf(value: unknown): [string, OldYamlMap][] {
 }
 
 /** Returns a copy of `value` without its undefined properties. */
-export function compact(value: Record<string, unknown>): Record<string, unknown> {
+export function withoutUndefinedValues(value: Record<string, unknown>): Record<string, unknown> {
   return Object.fromEntries(Object.entries(value).filter(([, child]) => child !== undefined));
 }
 
@@ -31,12 +31,12 @@ export function oneOrList<T>(values: readonly T[]): T | readonly T[] | undefined
 }
 
 /** Returns the union of the keys of two maps. */
-export function keysOf(first: unknown, second: unknown): string[] {
+export function unionOfKeys(first: unknown, second: unknown): string[] {
   return Object.keys({ ...mapOf(first), ...mapOf(second) });
 }
 
 /** Returns whether two values have the same JSON text. The order of keys therefore matters. */
-export function isSame(first: unknown, second: unknown): boolean {
+export function hasSameJson(first: unknown, second: unknown): boolean {
   return JSON.stringify(first) === JSON.stringify(second);
 }
 

@@ -4,32 +4,37 @@
  * compilation (apply/apply.ts).
  */
 
-import { ScenarioError, type Source, scenarioError } from "../../scenario/load/problems.ts";
+import { ScenarioError, type ScenarioSource, scenarioError } from "../../scenario/load/problems.ts";
 import { type KeyPath, mapValues, type RawMap, valueAt } from "../../scenario/paths.ts";
 import type { Diagnostic } from "../../scenario/schema/config-node.ts";
-import { suggestion } from "../../text/nearest.ts";
-import { PLATFORMS, storesOf } from "./defaults.ts";
-import { Checked } from "./grammar/rules.ts";
+import { spellingSuggestionText } from "../../text/nearest.ts";
+import { OLD_PLATFORM_DEFAULTS, storesOf } from "./defaults.ts";
+import { GrammarFindings } from "./grammar/rules.ts";
 import { scenario as grammar, type OldScenario } from "./grammar/scenario.ts";
-import { type Expansion, expandHosted } from "./hosted.ts";
+import { expandHostedControlPlanes, type HostedPlaneExpansion } from "./hosted.ts";
 import { entriesOf, hostGroupsOf, mapOf, type OldYamlMap } from "./old.ts";
-import { kindOf } from "./places.ts";
+import { currentDomainKindOf } from "./places.ts";
 import { markAsOldPath, oldPathOf } from "./positions.ts";
-import { ignoredDemandStepWarnings, refusalsOf } from "./refusals.ts";
-import { type RecordedOutages, type ReferencedFileReader, readTrace, withObservations } from "./tables.ts";
+import { ignoredDemandStepWarnings, unsupportedCombinationErrors } from "./refusals.ts";
+import {
+  type RecordedOutages,
+  type ReferencedFileReader,
+  readTrace,
+  withEmpiricalValuesFromCsv,
+} from "./tables.ts";
 import { translate } from "./translate.ts";
 
 /**
  * A loaded scenario in the 0.1.0 format. Its key paths, such as `services.NAME`, refer to the scenario after
  * `hostedControlPlanes` has been expanded into instance groups, placement rules, quorums and services.
  */
-export interface Legacy {
+export interface LegacyScenario {
   /**
    * The scenario as written, after applying the selected variant and the overrides and reading the files of
    * empirical distributions.
    */
   readonly written: OldYamlMap;
-  readonly expansion: Expansion;
+  readonly expansion: HostedPlaneExpansion;
   readonly settings: OldScenario;
   readonly applied: readonly KeyPath[];
   /**
@@ -50,15 +55,15 @@ export interface Legacy {
   readonly translation: RawMap;
 }
 
-/** A loaded 0.1.0 scenario, and the `Source` that finds the position of each setting in its file. */
+/** A loaded 0.1.0 scenario, and the `ScenarioSource` that finds the position of each setting in its file. */
 export interface OpenedLegacyScenario {
-  readonly legacy: Legacy;
+  readonly legacy: LegacyScenario;
   /** Maps paths in the current-format translation to positions in the 0.1.0 file. */
-  readonly source: Source;
+  readonly source: ScenarioSource;
 }
 
 export interface OpenOptions {
-  readonly textOf: (name: string, source: Source, path: KeyPath) => string;
+  readonly textOf: (name: string, source: ScenarioSource, path: KeyPath) => string;
   /** Whether to tolerate settings that are no longer simulated, and trace files that cannot be read. */
   readonly forConversion: boolean;
 }
@@ -69,30 +74,30 @@ export interface OpenOptions {
  */
 export function openLegacy(
   data: OldYamlMap,
-  source: Source,
+  source: ScenarioSource,
   { textOf, forConversion }: OpenOptions,
 ): OpenedLegacyScenario {
   const stopAt = (errors: readonly Diagnostic[], at = source) => {
     if (errors.length > 0) throw scenarioError(at, errors);
   };
-  const inFile = (toWritten: (path: KeyPath) => KeyPath): Source => ({
+  const inFile = (toWritten: (path: KeyPath) => KeyPath): ScenarioSource => ({
     ...source,
     writtenAt: (path) => source.writtenAt?.(toWritten(path)) ?? toWritten(path),
   });
   const textAt: ReferencedFileReader = (name, path) => textOf(name, source, path);
   const errors: Diagnostic[] = [];
-  const written = withObservations(data, textAt, errors);
+  const written = withEmpiricalValuesFromCsv(data, textAt, errors);
   stopAt(errors);
-  let checked = new Checked();
+  let checked = new GrammarFindings();
   let settings = grammar(written, [], checked);
   stopAt(checked.errors);
-  const expansion = expandHosted(written);
+  const expansion = expandHostedControlPlanes(written);
   stopAt([...expansion.errors, ...invalidMethods(settings)]);
   if (expansion.tenants.size > 0) {
-    checked = new Checked();
+    checked = new GrammarFindings();
     settings = grammar(expansion.expanded, [], checked);
   }
-  const refused = [...checked.removed, ...refusalsOf(settings)];
+  const refused = [...checked.removed, ...unsupportedCombinationErrors(settings)];
   stopAt([...checked.errors, ...(forConversion ? [] : refused)], inFile(expansion.writtenAt));
   const recordings = new Map<string, RecordedOutages>();
   for (const [name, trace] of Object.entries(settings.traces ?? {})) {
@@ -117,9 +122,9 @@ export function openLegacy(
 
 function invalidMethods({ clusters }: OldScenario): Diagnostic[] {
   return Object.entries(clusters).flatMap(([name, { platform, recovery: { method } = {} }]) => {
-    const { methods } = PLATFORMS[platform];
+    const { methods } = OLD_PLATFORM_DEFAULTS[platform];
     if (method === undefined || methods.includes(method)) return [];
-    const message = `${platform} has no recovery method "${method}"; ${suggestion(method, methods)}`;
+    const message = `${platform} has no recovery method "${method}"; ${spellingSuggestionText(method, methods)}`;
     return [{ path: ["clusters", name, "recovery", "method"], message }];
   });
 }
@@ -129,7 +134,10 @@ function invalidMethods({ clusters }: OldScenario): Diagnostic[] {
  * directly on the model. Where the current format requires a value for such a setting, a valid placeholder is
  * inserted.
  */
-function translateForRun({ expanded: old, tenants }: Expansion, applied: readonly KeyPath[]): RawMap {
+function translateForRun(
+  { expanded: old, tenants }: HostedPlaneExpansion,
+  applied: readonly KeyPath[],
+): RawMap {
   const rest = structuredClone(old);
   for (const path of applied)
     delete (valueAt(rest, path.slice(0, -1)) as RawMap | undefined)?.[path[path.length - 1]];
@@ -143,7 +151,7 @@ function translateForRun({ expanded: old, tenants }: Expansion, applied: readonl
     );
   const scenario = translate(rest, { isForRun: true });
   for (const [name, domain] of entriesOf(old.domains))
-    (valueAt(scenario, ["domains", name]) as RawMap).kind = kindOf(domain);
+    (valueAt(scenario, ["domains", name]) as RawMap).kind = currentDomainKindOf(domain);
   const [anyHosts] = clusters.flatMap(([name, { hosts }]) =>
     hostGroupsOf(mapOf(hosts)).map(([group]) => `${name}/${group}`),
   );

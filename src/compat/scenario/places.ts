@@ -3,10 +3,16 @@
  * domain that it depends on. In the current format, a host names its location, a location lists what its
  * hosts need, and a cluster names its storage array.
  */
-import { KINDS as CURRENT } from "../../scenario/schema/kinds.ts";
+import { DOMAIN_KINDS as CURRENT } from "../../scenario/schema/kinds.ts";
 import { domainsOfLevel, effectOfDomain } from "./defaults.ts";
-import { dependOnAge, effectOf, type FailureOwner, failuresOf, timeOf } from "./failures.ts";
-import { compact, entriesOf, mapOf, type OldYamlMap, oneOrList } from "./old.ts";
+import {
+  type FailureOwner,
+  hasAgeDependentFailures,
+  translateFailureEffect,
+  translateFailures,
+  translateTimeDistribution,
+} from "./failures.ts";
+import { entriesOf, mapOf, type OldYamlMap, oneOrList, withoutUndefinedValues } from "./old.ts";
 
 /**
  * Maps the kinds of failure domain that were renamed after release 0.1.0 to their current names, such as
@@ -40,7 +46,7 @@ const PLACES = ["site", "zone", "room", "row", "rack"];
  * Returns the kind that the current format uses for a 0.1.0 failure domain, based on its level or else on the
  * effect of losing it.
  */
-export function kindOf({ level, effect }: OldYamlMap): string {
+export function currentDomainKindOf({ level, effect }: OldYamlMap): string {
   if (KINDS[String(level)] !== undefined) return String(KINDS[String(level)]);
   if (KNOWN.includes(String(level))) return String(level);
   return String(OTHERWISE[String(effect)] ?? "room");
@@ -97,7 +103,7 @@ export class DomainTranslator {
   #classify(membership: unknown): HostDependencies {
     const entries = Array.isArray(membership) ? membership : [];
     const inside = entries.filter((entry) => typeof entry === "string");
-    const kinds = new Map(inside.map((name) => [name, kindOf(this.#declared(name) ?? {})]));
+    const kinds = new Map(inside.map((name) => [name, currentDomainKindOf(this.#declared(name) ?? {})]));
     const places = inside.filter((name) => PLACES.includes(kinds.get(name) ?? ""));
     // Returns whether the failure domain `name` can be listed under the hosts' `needs`. A name declared with
     // `count` stands for several domains, such as two switches. Such a name qualifies only if those domains
@@ -129,9 +135,9 @@ export class DomainTranslator {
   called(level: unknown): unknown {
     const names = domainsOfLevel(this.#domains, level);
     if (names.length === 0) return level;
-    const kind = kindOf(mapOf(this.#domains[names[0]]));
+    const kind = currentDomainKindOf(mapOf(this.#domains[names[0]]));
     const isShared = entriesOf(this.#domains).some(
-      ([name, other]) => !names.includes(name) && kindOf(other) === kind,
+      ([name, other]) => !names.includes(name) && currentDomainKindOf(other) === kind,
     );
     return isShared && names.length === 1 ? names[0] : kind;
   }
@@ -155,18 +161,22 @@ export class DomainTranslator {
           ...(this.#needs.get(name) ?? []),
           ...entries.flatMap((entry) => (typeof entry === "string" ? [] : [redundancyOf(mapOf(entry))])),
         ];
-        const kind = kindOf(domain);
+        const kind = currentDomainKindOf(domain);
         const loss = effectOfDomain(domain);
         const effect =
-          isForRun || loss === CURRENT[kind].effect ? undefined : effectOf({ effect: loss, slow });
+          isForRun || loss === CURRENT[kind].effect
+            ? undefined
+            : translateFailureEffect({ effect: loss, slow });
         // `lasts` is how long hosts keep running after the domain fails, as on a battery. Its 0.1.0 default
         // was 0, so the translation sets an explicit "0s" for kinds of domain that have another default in
         // the current format. `recharge: 0` below preserves the 0.1.0 rule that the battery is full at the
         // start of every failure.
-        const lasts = timeOf(after) ?? (isForRun || CURRENT[kind].lasts === undefined ? undefined : "0s");
+        const lasts =
+          translateTimeDistribution(after) ??
+          (isForRun || CURRENT[kind].lasts === undefined ? undefined : "0s");
         return [
           name,
-          compact({
+          withoutUndefinedValues({
             kind,
             count,
             in: this.#placesOf(
@@ -176,8 +186,8 @@ export class DomainTranslator {
             needs: oneOrList(needs),
             lasts,
             recharge: after === undefined ? undefined : 0,
-            age: dependOnAge(failures) ? age : undefined,
-            failures: failuresOf(failures, { ...owner, kind, effect }),
+            age: hasAgeDependentFailures(failures) ? age : undefined,
+            failures: translateFailures(failures, { ...owner, kind, effect }),
           }),
         ];
       }),

@@ -12,7 +12,11 @@ import type { OldScenario } from "./grammar/scenario.ts";
  * Returns an error for each 0.1.0 setting that is unsupported in combination with another: a CPU limit below
  * the vCPU count, or operator errors together with scripted maintenance.
  */
-export function refusalsOf({ clusters, script = [], randomFaults = true }: OldScenario): Diagnostic[] {
+export function unsupportedCombinationErrors({
+  clusters,
+  script = [],
+  randomFaults = true,
+}: OldScenario): Diagnostic[] {
   const maintained = new Set(
     script.flatMap(({ maintain = [] }) => maintain.map((name) => name.split("/")[0])),
   );

@@ -4,14 +4,22 @@
  */
 
 import { majority } from "../../model/structure/terms.ts";
-import { timeOf } from "./failures.ts";
+import { translateTimeDistribution } from "./failures.ts";
 import { NameTranslator } from "./names.ts";
-import { compact, entriesOf, isMap, isSame, mapOf, type OldYamlMap, oneOrList } from "./old.ts";
+import {
+  entriesOf,
+  hasSameJson,
+  isMap,
+  mapOf,
+  type OldYamlMap,
+  oneOrList,
+  withoutUndefinedValues,
+} from "./old.ts";
 
 /**
  * Returns the `services` section in the current format for the 0.1.0 scenario `old`, including its quorums.
  */
-export function servicesOf(old: OldYamlMap): OldYamlMap {
+export function translateServices(old: OldYamlMap): OldYamlMap {
   const { services, quorums, cost } = old;
   const names = new NameTranslator(old);
   const definitions = mapOf(quorums);
@@ -31,12 +39,12 @@ export function servicesOf(old: OldYamlMap): OldYamlMap {
       );
       const needs = [...needed.filter((quorum) => !introduced.includes(quorum)), ...others];
       const rebuild = introduced
-        .map((quorum) => timeOf(mapOf(definitions[quorum]).restore))
+        .map((quorum) => translateTimeDistribution(mapOf(definitions[quorum]).restore))
         .find((time) => time !== undefined);
       const quorum = Object.fromEntries(introduced.map((key) => [key, oneOrList(membersIn(key))]));
       return [
         name,
-        compact({
+        withoutUndefinedValues({
           needs: oneOrList(needs),
           quorum: introduced.length === 0 ? undefined : quorum,
           rebuild,
@@ -94,7 +102,7 @@ export function mergeTenantServices(
   const [first] = tenants;
   const areEqual = (entries: OldYamlMap, suffix: string, of: (entry: OldYamlMap) => unknown) =>
     tenants.every((tenant) =>
-      isSame(of(mapOf(entries[`${tenant}${suffix}`])), of(mapOf(entries[`${first}${suffix}`]))),
+      hasSameJson(of(mapOf(entries[`${tenant}${suffix}`])), of(mapOf(entries[`${first}${suffix}`]))),
     );
   const canFold =
     tenants.length > 1 &&
@@ -111,7 +119,13 @@ export function mergeTenantServices(
   for (const tenant of tenants) for (const role of ROLES) delete instances[`${tenant}-${role}`];
   const [all, most] = [`${name}-all`, `${name}-most`].map((key) => mapOf(services[key]));
   for (const key of [...tenants, `${name}-all`, `${name}-most`]) delete services[key];
-  services[name] = compact({ count, quorum: { etcd: "etcd" }, needs: "1 of api", objective, downtime });
+  services[name] = withoutUndefinedValues({
+    count,
+    quorum: { etcd: "etcd" },
+    needs: "1 of api",
+    objective,
+    downtime,
+  });
   services[`${name}-all`] = { ...all, needs: name };
   services[`${name}-most`] = { ...most, needs: `${majority(tenants.length)} of ${name}` };
 }

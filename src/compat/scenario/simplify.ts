@@ -1,5 +1,5 @@
 /** Simplifies a converted scenario by removing the values whose absence does not change its meaning. */
-import { isMap, isSame, mapOf, type OldYamlMap } from "./old.ts";
+import { hasSameJson, isMap, mapOf, type OldYamlMap } from "./old.ts";
 
 type Tree = Record<string, unknown>;
 
@@ -23,7 +23,7 @@ export function simplify(
   const tryReset = (parent: Tree, key: string, to: OldYamlMap): void => {
     const value = parent[key];
     const other = to[key];
-    if (isSame(value, other) || ALWAYS_KEPT.has(key)) return;
+    if (hasSameJson(value, other) || ALWAYS_KEPT.has(key)) return;
     const before = { ...parent };
     if (other === undefined) delete parent[key];
     else parent[key] = structuredClone(other);

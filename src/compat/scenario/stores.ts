@@ -1,8 +1,8 @@
 /** Translates the storage of a cluster from the 0.1.0 scenario format to the current one. */
-import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
-import { PLATFORMS, storesOf } from "./defaults.ts";
-import { timeOf } from "./failures.ts";
-import { compact, entriesOf, isSame, mapOf, type OldYamlMap } from "./old.ts";
+import { MACHINE_PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
+import { OLD_PLATFORM_DEFAULTS, storesOf } from "./defaults.ts";
+import { translateTimeDistribution } from "./failures.ts";
+import { entriesOf, hasSameJson, mapOf, type OldYamlMap, withoutUndefinedValues } from "./old.ts";
 import type { DomainTranslator } from "./places.ts";
 
 /**
@@ -10,7 +10,7 @@ import type { DomainTranslator } from "./places.ts";
  * product of that name, the result is that product. Otherwise it is the platform's default product, as in
  * release 0.1.0.
  */
-export function storeKindOf(
+export function storageProductOf(
   platform: string,
   name: string,
 ): { kind: string; hasWitnesses: boolean; copies?: unknown } {
@@ -22,7 +22,7 @@ export function storeKindOf(
 }
 
 /** The values of the scenario key `storage` for a converted cluster and its instance groups. */
-export interface Disks {
+export interface TranslatedStorage {
   /**
    * The value to write for the cluster's key `storage` in the converted scenario, or undefined if the key can
    * be omitted.
@@ -38,10 +38,10 @@ export interface Disks {
 /**
  * Translates the datastores of a 0.1.0 cluster into `storage` values for the cluster and its instance groups.
  */
-export function disksOf(cluster: OldYamlMap, places: DomainTranslator): Disks {
+export function translateStorage(cluster: OldYamlMap, places: DomainTranslator): TranslatedStorage {
   const platform = String(cluster.platform);
   const stores = storesOf(platform, mapOf(cluster.storage) as Readonly<Record<string, OldYamlMap>>);
-  const byDefault = PLATFORMS[platform].storage;
+  const byDefault = OLD_PLATFORM_DEFAULTS[platform].storage;
   const storageOf = ({ storage = byDefault }: OldYamlMap): unknown => {
     const name = String(storage);
     if (!Object.hasOwn(stores, name)) return name === "ephemeral" ? "empty" : name;
@@ -55,7 +55,8 @@ export function disksOf(cluster: OldYamlMap, places: DomainTranslator): Disks {
     (used.length > 0 && platform === "nutanix" ? "shared" : undefined);
   return {
     ofCluster,
-    ofGroup: (group) => (isSame(storageOf(group), ofCluster ?? storageOf({})) ? undefined : storageOf(group)),
+    ofGroup: (group) =>
+      hasSameJson(storageOf(group), ofCluster ?? storageOf({})) ? undefined : storageOf(group),
   };
 }
 
@@ -65,18 +66,18 @@ function replicatedOf(
   store: OldYamlMap,
   places: DomainTranslator,
 ): OldYamlMap {
-  const { kind, hasWitnesses, copies: byDefault } = storeKindOf(platform, name);
+  const { kind, hasWitnesses, copies: byDefault } = storageProductOf(platform, name);
   const { replicas: copies, witnesses, over, rebuildAfter, restore } = store;
-  const witness = witnesses ?? (PLATFORMS[platform].hasPlainStores ? 0 : undefined);
+  const witness = witnesses ?? (OLD_PLATFORM_DEFAULTS[platform].hasPlainStores ? 0 : undefined);
   return {
-    [kind]: compact({
+    [kind]: withoutUndefinedValues({
       // Omit `copies` if it equals the default, because the current format rejects an explicit number that
       // exceeds the available hosts or domains.
       copies: copies === byDefault ? undefined : copies,
       witness: hasWitnesses ? witness : undefined,
       apart: over === undefined ? undefined : places.called(over),
       rebuildDelay: rebuildAfter,
-      restore: timeOf(restore),
+      restore: translateTimeDistribution(restore),
     }),
   };
 }

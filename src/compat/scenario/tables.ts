@@ -2,7 +2,7 @@
 
 import { type KeyPath, mapValues } from "../../scenario/paths.ts";
 import type { Diagnostic } from "../../scenario/schema/config-node.ts";
-import { parseCsv, positionIn } from "../../text/csv.ts";
+import { lineAndColumnAt, parseCsv } from "../../text/csv.ts";
 import { parseIsoTime } from "../../text/iso-time.ts";
 import { parseUnit } from "../../text/units.ts";
 import type { OldTrace } from "./grammar/scenario.ts";
@@ -31,7 +31,7 @@ interface TraceOutage {
  * Returns the 0.1.0 scenario `old` with each empirical distribution's `values` read from the CSV file that
  * the distribution names.
  */
-export function withObservations(
+export function withEmpiricalValuesFromCsv(
   old: OldYamlMap,
   textAt: ReferencedFileReader,
   errors: Diagnostic[],
@@ -138,7 +138,7 @@ function rowsOf(
   const text = textAt(file, [...path, "file"]);
   const csv = parseCsv(text);
   if ("message" in csv) {
-    const message = `${file}:${positionIn(text, csv.offset).line}: ${csv.message}`;
+    const message = `${file}:${lineAndColumnAt(text, csv.offset).line}: ${csv.message}`;
     errors.push({ path: [...path, "file"], message });
     return [];
   }

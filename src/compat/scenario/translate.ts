@@ -2,12 +2,20 @@
  * Translates the data of a scenario from the 0.1.0 format to the current one. The result states every value:
  * simplify.ts removes those that equal their defaults, and losses.ts finds the settings that were lost.
  */
-import { clusterOf, scriptLine, type TranslationContext } from "./clusters.ts";
-import { mapByPercentage, timeOf } from "./failures.ts";
-import { expandHosted } from "./hosted.ts";
-import { amountOf, compact, entriesOf, hostGroupsOf, isMap, mapOf, type OldYamlMap } from "./old.ts";
+import { type TranslationContext, translateCluster, translateScriptEntry } from "./clusters.ts";
+import { mapByPercentage, translateTimeDistribution } from "./failures.ts";
+import { expandHostedControlPlanes } from "./hosted.ts";
+import {
+  amountOf,
+  entriesOf,
+  hostGroupsOf,
+  isMap,
+  mapOf,
+  type OldYamlMap,
+  withoutUndefinedValues,
+} from "./old.ts";
 import { DomainTranslator } from "./places.ts";
-import { mergeTenantServices, servicesOf } from "./services.ts";
+import { mergeTenantServices, translateServices } from "./services.ts";
 import type { RecordedOutages } from "./tables.ts";
 import { addTriggeredFailures } from "./triggered-failures.ts";
 
@@ -33,7 +41,7 @@ export function translate(
   written: OldYamlMap,
   { base = {}, recordings, isForRun = false }: TranslateOptions,
 ): Record<string, unknown> {
-  const old = expandHosted(written).expanded;
+  const old = expandHostedControlPlanes(written).expanded;
   const { title, horizon, warmUp, randomFaults, script, traces, crews, cost } = old;
   const clusters = entriesOf(old.clusters);
   const groups = clusters.flatMap(([, { hosts }]) => hostGroupsOf(mapOf(hosts)).map(([, group]) => group));
@@ -47,11 +55,14 @@ export function translate(
     levelCalled: (level) => (isForRun ? level : places.called(level)),
   };
   const translated = clusters.map(([name, cluster], i): [string, OldYamlMap] => {
-    const { instances, ...others } = clusterOf(cluster, context);
-    return [name, compact({ ...others, instances, cost: i === 0 ? costsOf(mapOf(cost)) : undefined })];
+    const { instances, ...others } = translateCluster(cluster, context);
+    return [
+      name,
+      withoutUndefinedValues({ ...others, instances, cost: i === 0 ? costsOf(mapOf(cost)) : undefined }),
+    ];
   });
-  const services = servicesOf(old);
-  const scenario = compact({
+  const services = translateServices(old);
+  const scenario = withoutUndefinedValues({
     title,
     horizon,
     warmUp,
@@ -76,7 +87,8 @@ export function translate(
  * `traces`. The current scenario key `script` can hold a list or one log file, but not both.
  */
 function scriptOf(script: unknown, traces: unknown, recordings: TranslateOptions["recordings"]): unknown {
-  if (Array.isArray(script) && script.length > 0) return script.map((line) => scriptLine(mapOf(line)));
+  if (Array.isArray(script) && script.length > 0)
+    return script.map((line) => translateScriptEntry(mapOf(line)));
   const [trace] = entriesOf(traces);
   if (trace === undefined) return undefined;
   const { file, component: part, start, end, unit, mode, block, map } = trace[1];
@@ -88,7 +100,7 @@ function scriptOf(script: unknown, traces: unknown, recordings: TranslateOptions
   const outages = recordings?.get(trace[0])?.outages;
   const used = new Set(outages?.map(({ component }) => component));
   const names = Object.entries(mapOf(map)).filter(([name]) => outages === undefined || used.has(name));
-  return compact({
+  return withoutUndefinedValues({
     file,
     part,
     start,
@@ -125,11 +137,11 @@ function changesOf(
     } = mapOf(maintenance);
     if (first === "never") continue;
     const failures = isMap(badPatch) ? badPatchOf(badPatch, mapOf(hosts), crews) : undefined;
-    const change = compact({
+    const change = withoutUndefinedValues({
       every: every === "never" ? ONCE : every,
       first,
       atOnce: concurrent,
-      takes: timeOf(work),
+      takes: translateTimeDistribution(work),
       blocked,
       failures,
     });
@@ -156,17 +168,17 @@ function badPatchOf(
   const { repair, mttr, crew } = described.find((mode) => (mode.repair ?? mode.mttr) !== undefined) ?? {};
   if (repair === undefined && mttr === undefined) return undefined;
   const harmed = amountOf(share ?? "100%", "percentage");
-  const translated = compact({
+  const translated = withoutUndefinedValues({
     chance,
     after:
       harmed === 1
-        ? timeOf(after)
+        ? translateTimeDistribution(after)
         : mapByPercentage([
-            [harmed, timeOf(after)],
+            [harmed, translateTimeDistribution(after)],
             [1 - harmed, "never"],
           ]),
-    noticed: timeOf(noticed),
-    repair: timeOf(repair) ?? { exponential: mttr },
+    noticed: translateTimeDistribution(noticed),
+    repair: translateTimeDistribution(repair) ?? { exponential: mttr },
     by: crew === crews[0] ? undefined : (crew ?? "nobody"),
   });
   return { [String(failure)]: translated };

@@ -2,8 +2,8 @@
  * Translates the common causes and operator errors of a 0.1.0 scenario into triggered failure modes, which
  * have the scenario key `chance`.
  */
-import { timeOf } from "./failures.ts";
-import { compact, entriesOf, isMap, mapOf, type OldYamlMap } from "./old.ts";
+import { translateTimeDistribution } from "./failures.ts";
+import { entriesOf, isMap, mapOf, type OldYamlMap, withoutUndefinedValues } from "./old.ts";
 
 /**
  * Translates failures that another event triggers, such as a common cause or maintenance, from the 0.1.0
@@ -14,7 +14,7 @@ export function addTriggeredFailures(old: OldYamlMap, scenario: OldYamlMap): voi
     const { when, hits, probability: chance = "100%", spread, mtbf } = cause;
     const { cluster, domain, group, in: place, failure } = mapOf(hits);
     const owners = domain === undefined ? hostsOf(scenario, cluster, group) : domainOf(scenario, domain);
-    const after = timeOf(spread);
+    const after = translateTimeDistribution(spread);
     const change = isMap(when)
       ? { chance, when: nameOf(when), after }
       : { hits: { shocks: { mtbf, chance } } };
@@ -28,7 +28,11 @@ export function addTriggeredFailures(old: OldYamlMap, scenario: OldYamlMap): voi
     const [when] = entriesOf(scenario.changes).find(([, { to }]) => [to].flat().includes(cluster)) ?? [];
     const isOfHost = of === "host" || of === "another-host";
     const owners = isOfHost ? hostsOf(scenario, cluster) : domainOf(scenario, of);
-    const change = compact({ chance, when, hits: of === "another-host" ? "another" : undefined });
+    const change = withoutUndefinedValues({
+      chance,
+      when,
+      hits: of === "another-host" ? "another" : undefined,
+    });
     if (when !== undefined) changeFailure(owners, String(failure), "mistake", change);
   }
 }
@@ -55,7 +59,7 @@ function changeFailure(
     const { repair, mttr, by, effect, lifetime } = mapOf(known[i]);
     const isTriggered = change.chance !== undefined;
     (failures as Record<string, unknown>)[isTriggered && lifetime !== "never" ? name : failure] = isTriggered
-      ? compact({ ...change, repair, mttr, by, effect })
+      ? withoutUndefinedValues({ ...change, repair, mttr, by, effect })
       : { ...mapOf(known[i]), hits: mapOf(known[i]).hits ?? change.hits };
   });
 }

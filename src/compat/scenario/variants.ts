@@ -1,6 +1,6 @@
 /** Expresses a converted variant as overrides of the converted baseline, keyed by path. */
 import { pathText } from "../../scenario/paths.ts";
-import { isMap, isSame, keysOf, mapOf, type OldYamlMap } from "./old.ts";
+import { hasSameJson, isMap, mapOf, type OldYamlMap, unionOfKeys } from "./old.ts";
 
 /**
  * Returns the overrides (values by dotted path) that turn the scenario `before` into `after`. `full` is
@@ -26,9 +26,9 @@ function changesBetween(
   full: OldYamlMap,
   path: readonly string[] = [],
 ): PathOverride[] {
-  return keysOf(before, after).flatMap((key): PathOverride[] => {
+  return unionOfKeys(before, after).flatMap((key): PathOverride[] => {
     const [from, to] = [before[key], after[key]];
-    if (isSame(from, to)) return [];
+    if (hasSameJson(from, to)) return [];
     const at = [...path, key];
     // A top-level section, such as `services`, gets one override per changed key, unless the section is a
     // list. This works even if the file omits the section, because the overrides then apply to the section's
@@ -50,8 +50,8 @@ function changesBetween(
 function isReplaced(from: unknown, to: OldYamlMap, full: unknown): boolean {
   if (!isMap(from ?? full)) return true;
   const before = mapOf(from);
-  const keys = keysOf(before, to);
-  const stays = (key: string) => isSame(before[key], to[key]) || (isMap(before[key]) && isMap(to[key]));
+  const keys = unionOfKeys(before, to);
+  const stays = (key: string) => hasSameJson(before[key], to[key]) || (isMap(before[key]) && isMap(to[key]));
   // Whether the new map drops keys of the old map and adds none. A variant must not replace a map in that
   // way, because the scenario loader rejects it as a likely mistake.
   const isLess =

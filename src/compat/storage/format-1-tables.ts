@@ -4,7 +4,7 @@ import { type TableSource, withConstantColumn, withCopiedColumn } from "../../st
 import { BRANCH, PART, WEIGHT } from "../../tables/schemas/columns.ts";
 import type { Column, Table } from "../../tables/table.ts";
 import { DIFFERENCES, INCIDENTS, OUTAGES, PARTS } from "../../tables/tables.ts";
-import { COMPONENT } from "./old-columns.ts";
+import { DEPRECATED_COMPONENT_COLUMN } from "./old-columns.ts";
 
 /**
  * Adds the columns of format 2 to a table of format 1: `part` as a copy of the column `component`, an
@@ -12,8 +12,8 @@ import { COMPONENT } from "./old-columns.ts";
  * 0.1.0 did not record.
  */
 export function tableFromFormat1(source: TableSource, table: string): TableSource {
-  const hasComponent = source.columns.some(({ name }) => name === COMPONENT.name);
-  const renamed = hasComponent ? withCopiedColumn(source, PART, COMPONENT.name) : source;
+  const hasComponent = source.columns.some(({ name }) => name === DEPRECATED_COMPONENT_COLUMN.name);
+  const renamed = hasComponent ? withCopiedColumn(source, PART, DEPRECATED_COMPONENT_COLUMN.name) : source;
   switch (table) {
     case OUTAGES.name:
     case INCIDENTS.name:

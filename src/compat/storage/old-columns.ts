@@ -4,7 +4,7 @@ import { PART } from "../../tables/schemas/columns.ts";
 import type { Column, Table } from "../../tables/table.ts";
 import { CUT_SETS, REPLICATIONS } from "../../tables/tables.ts";
 
-export const COMPONENT = {
+export const DEPRECATED_COMPONENT_COLUMN = {
   ...PART,
   name: "component",
   description: "Deprecated copy of `part`, under the name that it had in 0.1.0.",
@@ -18,11 +18,13 @@ export function deprecatedColumns({
   columns,
 }: Table): { readonly column: Column; readonly copyOf: number }[] {
   const copyOf = columns.findIndex(({ name }) => name === PART.name);
-  return copyOf < 0 ? [] : [{ column: { ...COMPONENT, nullable: columns[copyOf].nullable }, copyOf }];
+  return copyOf < 0
+    ? []
+    : [{ column: { ...DEPRECATED_COMPONENT_COLUMN, nullable: columns[copyOf].nullable }, copyOf }];
 }
 
 /** Copies the field `part` to `component`, its name in release 0.1.0, in a row that is printed as JSON. */
-export function withComponent<Row extends { readonly part: string }>(
+export function withDeprecatedComponentField<Row extends { readonly part: string }>(
   row: Row,
 ): Row & { readonly component: string } {
   return { ...row, component: row.part };

@@ -9,17 +9,17 @@ import { partNames } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
 
 /**
- * Selects a component's contributing downtime in `AttributedTimes.total`. Contributing downtime is service
+ * Selects a component's contributing downtime in `DowntimeByComponent.total`. Contributing downtime is service
  * downtime during which the component's failure was among the causes of the outage.
  */
 export const CONTRIBUTING = 0;
 /**
- * Selects a component's critical downtime in `AttributedTimes.total`. Critical downtime is service downtime
+ * Selects a component's critical downtime in `DowntimeByComponent.total`. Critical downtime is service downtime
  * that would not have occurred without the component's failure.
  */
 export const CRITICAL = 1;
 /**
- * Selects a component's direct downtime in `AttributedTimes.total`. Direct downtime is the part of the
+ * Selects a component's direct downtime in `DowntimeByComponent.total`. Direct downtime is the part of the
  * critical downtime that passed before the component itself recovered.
  */
 export const DIRECT = 2;
@@ -32,7 +32,7 @@ const TIMES = 3;
 const WIDTH = TIMES + 1;
 
 /** Accumulates the seconds of each service's downtime that are attributed to each component. */
-export class AttributedTimes {
+export class DowntimeByComponent {
   /**
    * The components that can be the root cause of a service's downtime. An instance is included only if it has
    * a failure mode, is the target of a planned change, or appears in the fault injection script. All other

@@ -10,7 +10,7 @@ import type { EventName } from "../mechanisms/events.ts";
 import type { Degradation } from "../mechanisms/overload/degradation.ts";
 import { HOST_UP, LOST, OFF, STARTING } from "../state/phases.ts";
 import { DETECTION, OPERATOR, RESTART } from "./phases.ts";
-import type { Reasons } from "./reasons.ts";
+import type { DownReasonRecords } from "./reasons.ts";
 
 /** The display status for each state of a host, indexed by the `HOST_*` constants of state.ts. */
 const CONDITION_OF_HOST_PHASE: readonly Condition[] = ["up", "down", "booting", "maintenance", "absent"];
@@ -54,10 +54,10 @@ const INSTANCE_EVENTS = [
  * Tracks the status that timeline views show for each component, such as "up" or "booting", and records its
  * changes.
  */
-export class DisplayConditions {
+export class DisplayStatusTracker {
   readonly listener: EventHandlers;
   private readonly context: Context;
-  private readonly reasons: Reasons;
+  private readonly reasons: DownReasonRecords;
   private readonly degradation: Degradation;
   /**
    * The display status and host that were last recorded for each component. Comparing them with the current
@@ -78,7 +78,7 @@ export class DisplayConditions {
    * Allocates simulation state arrays, so it must be called before the engine is sealed, which fixes the
    * layout of its state.
    */
-  constructor(context: Context, reasons: Reasons, degradation: Degradation) {
+  constructor(context: Context, reasons: DownReasonRecords, degradation: Degradation) {
     this.degradation = degradation;
     this.context = context;
     this.reasons = reasons;

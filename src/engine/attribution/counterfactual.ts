@@ -6,20 +6,20 @@
 import { NONE } from "../../kernel/none.ts";
 import type { Requirement } from "../../model/domains.ts";
 import type { Effect } from "../../model/effects.ts";
-import type { Lists } from "../../model/lists.ts";
+import type { PackedLists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import { type Parts, partNames } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
 import type { RequirementMembers } from "./members.ts";
-import type { Reasons } from "./reasons.ts";
-import { STALLED, UNREACHABLE } from "./shortfalls.ts";
+import type { DownReasonRecords } from "./reasons.ts";
+import { STORAGE_STALL_EFFECTS, UNREACHABLE_EFFECTS } from "./shortfalls.ts";
 import type { RequirementCache } from "./terms.ts";
 
 export class Counterfactual {
   private readonly model: Model;
   private readonly parts: Parts;
   private readonly state: ClusterState;
-  private readonly reasons: Reasons;
+  private readonly reasons: DownReasonRecords;
   private readonly terms: RequirementCache;
   private readonly partOf: (incident: number) => number;
   /**
@@ -65,7 +65,7 @@ export class Counterfactual {
     model: Model,
     parts: Parts,
     state: ClusterState,
-    reasons: Reasons,
+    reasons: DownReasonRecords,
     terms: RequirementCache,
     partOf: (incident: number) => number,
   ) {
@@ -294,7 +294,7 @@ export class Counterfactual {
       case "host":
         return this.isUp(host);
       case "stall":
-        return this.areReasonsGone(host, this.reasons.stalledBy, STALLED);
+        return this.areReasonsGone(host, this.reasons.stalledBy, STORAGE_STALL_EFFECTS);
       case "overload":
         return this.isExcluded(this.reasons.starvedBy[instance]) || this.hasMoreCapacity(instance);
       case "unready":
@@ -343,11 +343,14 @@ export class Counterfactual {
   private wouldServeAgain(host: number): boolean {
     const isStalled = this.reasons.isStalled(host);
     if (!isStalled && this.reasons.up[host] === 1) return false;
-    return this.isUp(host) && (!isStalled || this.areReasonsGone(host, this.reasons.stalledBy, STALLED));
+    return (
+      this.isUp(host) &&
+      (!isStalled || this.areReasonsGone(host, this.reasons.stalledBy, STORAGE_STALL_EFFECTS))
+    );
   }
 
   private isHostUp(host: number): boolean {
-    if (!this.areReasonsGone(host, this.reasons.unreachableBy, UNREACHABLE)) return false;
+    if (!this.areReasonsGone(host, this.reasons.unreachableBy, UNREACHABLE_EFFECTS)) return false;
     const incident = this.reasons.downIncident[host];
     const reason = this.reasons.ofHost(host);
     switch (reason) {
@@ -372,7 +375,7 @@ export class Counterfactual {
    * `excluded` had never failed. `processes` lists, for each host, its own failure modes that have one of
    * those effects.
    */
-  private areReasonsGone(host: number, processes: Lists, effects: ReadonlySet<Effect>): boolean {
+  private areReasonsGone(host: number, processes: PackedLists, effects: ReadonlySet<Effect>): boolean {
     if (!this.areFailuresExcluded(processes, host)) return false;
     return this.reasons
       .shortfallOf(host)
@@ -395,7 +398,7 @@ export class Counterfactual {
     }
   }
 
-  private areFailuresExcluded({ start, items }: Lists, owner: number): boolean {
+  private areFailuresExcluded({ start, items }: PackedLists, owner: number): boolean {
     const { processIncident } = this.reasons;
     for (let i = start[owner]; i < start[owner + 1]; i++) {
       const incident = processIncident[items[i]];

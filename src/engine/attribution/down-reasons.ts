@@ -1,5 +1,5 @@
 /**
- * The reasons why a component can be down, with one type for each kind of component. The class `Reasons`
+ * The reasons why a component can be down, with one type for each kind of component. The class `DownReasonRecords`
  * determines which reason applies. When you add a reason, the compiler flags the exhaustive switches that
  * must handle it. They are in fault-tree.ts, counterfactual.ts, phase-resolver.ts and sole-causes.ts.
  */
@@ -17,7 +17,7 @@ export type HostDownReason =
   | "failure";
 
 /** Why an instance that is running is unavailable, in order of precedence. */
-export type RunningInstanceReason =
+export type UnavailableWhileRunningReason =
   /** The instance itself has an active failure. */
   | "fault"
   /** The instance's host is down or unreachable. */

@@ -8,7 +8,7 @@ import { HOST_IN_MAINTENANCE } from "../state/phases.ts";
 /**
  * One period in which a component was down. Times are in seconds, and `end` is Infinity while it is ongoing.
  */
-export interface DownTime {
+export interface DownPeriod {
   readonly part: number;
   readonly start: number;
   end: number;
@@ -23,13 +23,13 @@ export interface DownTime {
  * Collects the down periods of all components. It supports only plain Monte Carlo replications, not
  * importance-sampling branches or snapshots.
  */
-export class DownTimes extends Listener {
+export class DownPeriodRecorder extends Listener {
   private readonly context: Context;
   private readonly withPlanned: boolean;
   private readonly plannedCauses: ReadonlySet<number | undefined>;
-  private readonly open = new Map<number, DownTime>();
+  private readonly open = new Map<number, DownPeriod>();
   private causes: number[] = [];
-  private downTimes: DownTime[] = [];
+  private downTimes: DownPeriod[] = [];
 
   /**
    * Creates the recorder of down periods. If `withPlanned` is false, components taken out of service for
@@ -69,7 +69,7 @@ export class DownTimes extends Listener {
   }
 
   /** Returns the replication's down periods in order of their start, and resets for the next replication. */
-  take(): readonly DownTime[] {
+  take(): readonly DownPeriod[] {
     const downTimes = this.downTimes;
     this.downTimes = [];
     this.causes = [];

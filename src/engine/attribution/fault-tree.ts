@@ -4,12 +4,12 @@
  * incident found helped to take the service down or still keeps it down.
  */
 import { NONE } from "../../kernel/none.ts";
-import type { Lists } from "../../model/lists.ts";
+import type { PackedLists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
 import type { RequirementMembers } from "./members.ts";
-import type { Reasons } from "./reasons.ts";
+import type { DownReasonRecords } from "./reasons.ts";
 import type { RequirementCache } from "./terms.ts";
 
 /**
@@ -30,7 +30,7 @@ export class FaultTree {
   private readonly model: Model;
   private readonly parts: Parts;
   private readonly state: ClusterState;
-  private readonly reasons: Reasons;
+  private readonly reasons: DownReasonRecords;
   private readonly terms: RequirementCache;
   private readonly chain = new Int32Array(CAUSAL_CHAIN_LENGTH_MAX);
   /**
@@ -44,7 +44,13 @@ export class FaultTree {
   private onIncident: IncidentVisitor = () => {};
   private onSoleCause: ((origin: number) => void) | undefined;
 
-  constructor(model: Model, parts: Parts, state: ClusterState, reasons: Reasons, terms: RequirementCache) {
+  constructor(
+    model: Model,
+    parts: Parts,
+    state: ClusterState,
+    reasons: DownReasonRecords,
+    terms: RequirementCache,
+  ) {
     this.model = model;
     this.parts = parts;
     this.state = state;
@@ -323,7 +329,7 @@ export class FaultTree {
    * Passes the incident behind each ongoing failure of the component `owner` to the `onIncident` callback.
    * The first argument lists the failure modes of each component, indexed by `owner`.
    */
-  private reportFailed({ start, items }: Lists, owner: number, depth: number): void {
+  private reportFailed({ start, items }: PackedLists, owner: number, depth: number): void {
     for (let i = start[owner]; i < start[owner + 1]; i++)
       this.report(this.reasons.processIncident[items[i]], depth);
   }
@@ -421,7 +427,12 @@ export class FaultTree {
   }
 }
 
-function hasFailedIn(processesOf: Lists, owner: number, incidents: Int32Array, incident: number): boolean {
+function hasFailedIn(
+  processesOf: PackedLists,
+  owner: number,
+  incidents: Int32Array,
+  incident: number,
+): boolean {
   for (let i = processesOf.start[owner]; i < processesOf.start[owner + 1]; i++) {
     if (incidents[processesOf.items[i]] === incident) return true;
   }

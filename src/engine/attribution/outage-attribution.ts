@@ -7,7 +7,7 @@
 
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
-import { ShortLists } from "../../kernel/short-lists.ts";
+import { SortedListSet } from "../../kernel/short-lists.ts";
 import type { Model } from "../../model/model.ts";
 import { type Parts, partNames } from "../../model/parts.ts";
 import { ColumnLog } from "../../tables/column-log.ts";
@@ -15,7 +15,7 @@ import { CHAINS, PARTS } from "../../tables/tables.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Incidents } from "../observers/incidents.ts";
 import { type Sectors, sectorsOf } from "../rare-events/sectors.ts";
-import { AttributedTimes, CONTRIBUTING, CRITICAL, DIRECT } from "./attributed-times.ts";
+import { CONTRIBUTING, CRITICAL, DIRECT, DowntimeByComponent } from "./attributed-times.ts";
 import { CausalChains } from "./causal-chains.ts";
 import { Counterfactual } from "./counterfactual.ts";
 import { FaultTree, type IncidentVisitor } from "./fault-tree.ts";
@@ -23,8 +23,8 @@ import { servicesDependingOnGroups } from "./group-readers.ts";
 import type { ComponentFailedTimes } from "./part-times.ts";
 import { PhaseResolver } from "./phase-resolver.ts";
 import { NO_PHASE, PHASES } from "./phases.ts";
-import { PlannedTimes } from "./planned-times.ts";
-import type { Reasons } from "./reasons.ts";
+import { PlannedDowntimeTracker } from "./planned-times.ts";
+import type { DownReasonRecords } from "./reasons.ts";
 import { SoleCauses } from "./sole-causes.ts";
 import { RequirementCache } from "./terms.ts";
 
@@ -34,7 +34,7 @@ const INSERTION_SORT_MAX = 32;
 export class OutageAttribution {
   readonly chains = new ColumnLog(CHAINS);
   readonly parts = new ColumnLog(PARTS);
-  readonly planned: PlannedTimes;
+  readonly planned: PlannedDowntimeTracker;
   /**
    * Whether downtime is attributed at all. It is false in a run that collects only metrics, unless an SLO
    * must distinguish planned from unplanned downtime.
@@ -60,7 +60,7 @@ export class OutageAttribution {
    * The services that are down, in one list per sector (a set of clusters that affect each other). An extra
    * list at the end holds the services that do not belong to exactly one sector.
    */
-  private readonly down: ShortLists;
+  private readonly down: SortedListSet;
   /**
    * Holds 1 for each service that has gone down but whose outage has not yet been traced back to the failures
    * that caused it.
@@ -79,7 +79,7 @@ export class OutageAttribution {
    * other kinds of component, and for an instance that may affect any service.
    */
   private readonly readers: readonly (readonly number[] | undefined)[];
-  private readonly times: AttributedTimes;
+  private readonly times: DowntimeByComponent;
 
   /** Scratch space for the components that currently keep one service down. `marked` prevents duplicates. */
   private readonly found: Int32Array;
@@ -107,7 +107,12 @@ export class OutageAttribution {
     this.found[this.foundCount++] = part;
   };
 
-  constructor(context: Context, reasons: Reasons, incidents: Incidents, partTimes: ComponentFailedTimes) {
+  constructor(
+    context: Context,
+    reasons: DownReasonRecords,
+    incidents: Incidents,
+    partTimes: ComponentFailedTimes,
+  ) {
     const { model, engine, state, parts } = context;
     this.model = model;
     this.engine = engine;
@@ -125,7 +130,7 @@ export class OutageAttribution {
         reasons.isAnyHostServing(cluster) ? NO_PHASE : this.phaseResolver.nearestHostPhase(cluster),
     });
     this.tree = new FaultTree(model, parts, state, reasons, this.terms);
-    this.planned = new PlannedTimes(context, this.tree, reasons, incidents);
+    this.planned = new PlannedDowntimeTracker(context, this.tree, reasons, incidents);
     this.isOn = !model.isMetricsOnly || this.planned.isMeasured.includes(1);
     this.counterfactual = new Counterfactual(model, parts, state, reasons, this.terms, partOf);
     this.phaseResolver = new PhaseResolver(model, parts, state, reasons, this.terms);
@@ -136,7 +141,7 @@ export class OutageAttribution {
     this.isDown = arrays.uint8(services);
     this.downCount = arrays.int32(1);
     this.sectors = sectorsOf(model);
-    this.down = new ShortLists(arrays, this.sectors.count + 1, services);
+    this.down = new SortedListSet(arrays, this.sectors.count + 1, services);
     this.isNew = arrays.uint8(services);
     this.trigger = arrays.int32(services);
     this.phases = arrays.float64(services * PHASES.length);
@@ -147,7 +152,7 @@ export class OutageAttribution {
       { length: parts.count },
       (_, part) => ofGroup[model.instances[part - parts.firstInstance]?.group],
     );
-    this.times = new AttributedTimes(context);
+    this.times = new DowntimeByComponent(context);
     this.found = new Int32Array(partCount);
     this.marked = new Uint8Array(partCount);
     this.incidentFound = new Int32Array(partCount);

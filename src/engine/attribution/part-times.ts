@@ -9,7 +9,7 @@
 import type { Engine } from "../../kernel/engine.ts";
 import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
-import type { Times } from "../../kernel/times.ts";
+import type { JournaledTimes } from "../../kernel/times.ts";
 import { partNames } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { CurrentSamplePath } from "../state/path.ts";
@@ -25,7 +25,7 @@ export class ComponentFailedTimes {
    * For each failed component, the time in seconds since which it has continuously had at least one active
    * failure.
    */
-  private readonly since: Times;
+  private readonly since: JournaledTimes;
   /**
    * The total time that each component has spent failed, in seconds, excluding any ongoing failure. Under
    * importance sampling, the time is weighted by the likelihood ratio.

@@ -25,14 +25,14 @@ import {
   RESTORE,
   STORAGE,
 } from "./phases.ts";
-import type { Reasons } from "./reasons.ts";
+import type { DownReasonRecords } from "./reasons.ts";
 import type { RequirementCache } from "./terms.ts";
 
 export class PhaseResolver {
   private readonly model: Model;
   private readonly parts: Parts;
   private readonly state: ClusterState;
-  private readonly reasons: Reasons;
+  private readonly reasons: DownReasonRecords;
   private readonly terms: RequirementCache;
   /**
    * The cluster for which `nearestHostPhase` last computed its result. That result is cached in `nearest` and
@@ -42,7 +42,13 @@ export class PhaseResolver {
   private moment = NONE;
   private nearest = REPAIR;
 
-  constructor(model: Model, parts: Parts, state: ClusterState, reasons: Reasons, terms: RequirementCache) {
+  constructor(
+    model: Model,
+    parts: Parts,
+    state: ClusterState,
+    reasons: DownReasonRecords,
+    terms: RequirementCache,
+  ) {
     this.model = model;
     this.state = state;
     this.parts = parts;

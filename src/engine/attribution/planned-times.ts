@@ -5,13 +5,13 @@
  */
 import { NONE } from "../../kernel/none.ts";
 import { plannedCauses } from "../../model/causes/planned-work.ts";
-import { listsBy } from "../../model/lists.ts";
+import { groupPositionsByKey } from "../../model/lists.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Incidents } from "../observers/incidents.ts";
 import type { FaultTree, IncidentVisitor } from "./fault-tree.ts";
-import type { Reasons } from "./reasons.ts";
+import type { DownReasonRecords } from "./reasons.ts";
 
-export class PlannedTimes {
+export class PlannedDowntimeTracker {
   /** For each service, the seconds of planned downtime in its current or latest outage. */
   readonly total: Float64Array;
   /**
@@ -27,7 +27,12 @@ export class PlannedTimes {
   private isWorkFound = false;
   private isFailureFound = false;
 
-  constructor({ model, engine, parts }: Context, tree: FaultTree, reasons: Reasons, incidents: Incidents) {
+  constructor(
+    { model, engine, parts }: Context,
+    tree: FaultTree,
+    reasons: DownReasonRecords,
+    incidents: Incidents,
+  ) {
     const services = model.services.length;
     const planned = new Set(plannedCauses(model));
     this.total = engine.arrays.float64(services);
@@ -36,7 +41,7 @@ export class PlannedTimes {
     this.isMeasured = Uint8Array.from(model.services, ({ budgets }) => (budgets === undefined ? 0 : 1));
     this.tree = tree;
     const work = new Set(model.changes.flatMap(({ stages }) => stages.flatMap((stage) => stage.work ?? [])));
-    const { start, items } = listsBy(
+    const { start, items } = groupPositionsByKey(
       parts.count,
       model.processes.map((process, index) => (work.has(index) ? NONE : parts.ownerOf(process))),
     );

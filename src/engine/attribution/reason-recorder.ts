@@ -1,5 +1,5 @@
 /**
- * On each simulation event, updates the records in `Reasons` of why components are down. The records change
+ * On each simulation event, updates the records in `DownReasonRecords` of why components are down. The records change
  * only here and do not follow the simulation's live state, so the downtime up to an event can still be
  * attributed to the state before that event.
  */
@@ -10,8 +10,8 @@ import { hostsByDomain } from "../../model/dependent-hosts.ts";
 import type { Effect } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
-import type { SilentVoter } from "../../model/quorums.ts";
-import type { RoleWait } from "../../model/service-data.ts";
+import type { UnresponsiveMemberRole } from "../../model/quorums.ts";
+import type { PrimaryWaitReason } from "../../model/service-data.ts";
 import { hasSiteLinksOrVoters } from "../../model/sites.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
@@ -29,10 +29,10 @@ import {
   RESTART,
   STORAGE,
 } from "./phases.ts";
-import type { Reasons } from "./reasons.ts";
+import type { DownReasonRecords } from "./reasons.ts";
 
 export class ReasonRecorder extends Listener {
-  private readonly reasons: Reasons;
+  private readonly reasons: DownReasonRecords;
   private readonly model: Model;
   private readonly engine: Engine;
   private readonly state: ClusterState;
@@ -65,7 +65,7 @@ export class ReasonRecorder extends Listener {
    */
   private readonly clusterOfAgent = new Map<number, number>();
 
-  constructor({ model, engine, state, parts }: Context, reasons: Reasons) {
+  constructor({ model, engine, state, parts }: Context, reasons: DownReasonRecords) {
     super();
     this.reasons = reasons;
     this.model = model;
@@ -283,7 +283,7 @@ export class ReasonRecorder extends Listener {
       this.captureInstanceState(instance);
   }
 
-  override quorumStalled(quorum: number, wait: SilentVoter): void {
+  override quorumStalled(quorum: number, wait: UnresponsiveMemberRole): void {
     this.reasons.waitsForDisk[quorum] = wait === "follower" ? 1 : 0;
   }
 
@@ -366,7 +366,7 @@ export class ReasonRecorder extends Listener {
     this.reasons.changes.addAll();
   }
 
-  override roleWaiting(service: number, wait: RoleWait, primary: number): void {
+  override roleWaiting(service: number, wait: PrimaryWaitReason, primary: number): void {
     this.reasons.roles.waiting(service, wait, primary, this.engine.queue.incident);
   }
 

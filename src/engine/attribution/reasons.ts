@@ -8,7 +8,7 @@ import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Effect } from "../../model/effects.ts";
 import type { FailureProcess } from "../../model/failures.ts";
-import { flatten, type Lists } from "../../model/lists.ts";
+import { type PackedLists, packLists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
 import { votersAndLinks } from "../../model/sites.ts";
@@ -21,8 +21,8 @@ import type {
   HostDownReason,
   LostInstanceReason,
   QuorumDownReason,
-  RunningInstanceReason,
   ServiceDownReason,
+  UnavailableWhileRunningReason,
 } from "./down-reasons.ts";
 import {
   BOOT,
@@ -36,7 +36,12 @@ import {
   STORAGE,
 } from "./phases.ts";
 import { PrimaryLossRecords } from "./role-records.ts";
-import { type RequirementShortfall, ShortfallCache, STALLED, UNREACHABLE } from "./shortfalls.ts";
+import {
+  type RequirementShortfall,
+  ShortfallCache,
+  STORAGE_STALL_EFFECTS,
+  UNREACHABLE_EFFECTS,
+} from "./shortfalls.ts";
 
 /** Looks up which components store an instance's volume. */
 export interface VolumeHolders {
@@ -53,7 +58,7 @@ export interface VolumeHolders {
 }
 
 /** Records which components are down, which incident took each down, and what each is waiting for. */
-export class Reasons {
+export class DownReasonRecords {
   /** Holds 1 for each component that is available. */
   readonly up: Uint8Array;
   /**
@@ -146,14 +151,14 @@ export class Reasons {
   /** The component index of the VM that backs each nested host, or -1 for a physical host. */
   readonly outerOf: Int32Array;
   /** For each host, the ways in which it can fail (its failure modes), as indexes into `Model.processes`. */
-  readonly processesOfHost: Lists;
+  readonly processesOfHost: PackedLists;
   /** For each host, the failure modes that make it unreachable, as indexes into `Model.processes`. */
-  readonly unreachableBy: Lists;
+  readonly unreachableBy: PackedLists;
   /** For each host, the indexes of the failure modes that cut off its access to storage. */
-  readonly stalledBy: Lists;
-  readonly processesOfDomain: Lists;
-  readonly processesOfInstance: Lists;
-  readonly processesOfService: Lists;
+  readonly stalledBy: PackedLists;
+  readonly processesOfDomain: PackedLists;
+  readonly processesOfInstance: PackedLists;
+  readonly processesOfService: PackedLists;
   /**
    * The set of components whose reasons for being down may have changed. A widespread change, such as the
    * failure of a domain that most hosts depend on, adds every component to the set.
@@ -236,8 +241,8 @@ export class Reasons {
       nestedIn === undefined ? NONE : parts.firstInstance + nestedIn,
     );
     this.processesOfHost = processesOf(model, "host", model.hosts.length);
-    this.unreachableBy = processesOf(model, "host", model.hosts.length, UNREACHABLE);
-    this.stalledBy = processesOf(model, "host", model.hosts.length, STALLED);
+    this.unreachableBy = processesOf(model, "host", model.hosts.length, UNREACHABLE_EFFECTS);
+    this.stalledBy = processesOf(model, "host", model.hosts.length, STORAGE_STALL_EFFECTS);
     this.processesOfDomain = processesOf(model, "domain", model.domains.length);
     this.processesOfInstance = processesOf(model, "instance", instances, new Set(["down", "stall"]));
     this.processesOfService = processesOf(model, "service", model.services.length);
@@ -251,7 +256,7 @@ export class Reasons {
    * If their phases differ, returns the one furthest from recovery. Returns `otherwise` if there is no
    * ongoing failure. The first argument lists each component's failure modes.
    */
-  phaseOfFaults({ start, items }: Lists, owner: number, otherwise: Phase): Phase {
+  phaseOfFaults({ start, items }: PackedLists, owner: number, otherwise: Phase): Phase {
     let farthest = NONE;
     for (let i = start[owner]; i < start[owner + 1]; i++) {
       const process = items[i];
@@ -318,7 +323,7 @@ export class Reasons {
   }
 
   /** Returns why a running instance is unavailable. */
-  ofRunningInstance(instance: number): RunningInstanceReason {
+  ofRunningInstance(instance: number): UnavailableWhileRunningReason {
     if (this.hasFault(instance)) return "fault";
     const host = this.instanceHost[instance];
     if (host !== NONE && this.up[host] === 0) return "host";
@@ -403,7 +408,7 @@ export class Reasons {
    * Returns whether the component `owner` has an ongoing failure. Only the failure modes listed for `owner`
    * in the first argument are checked.
    */
-  isAnyFailed({ start, items }: Lists, owner: number): boolean {
+  isAnyFailed({ start, items }: PackedLists, owner: number): boolean {
     for (let i = start[owner]; i < start[owner + 1]; i++) {
       if (this.processIncident[items[i]] !== NONE) return true;
     }
@@ -476,7 +481,7 @@ function processesOf(
   owner: FailureProcess["owner"],
   count: number,
   effects?: ReadonlySet<Effect>,
-): Lists {
+): PackedLists {
   const lists: number[][] = Array.from({ length: count }, () => []);
   model.processes.forEach((process, index) => {
     const isRelevant = effects === undefined || effects.has(process.effect ?? "down");
@@ -486,5 +491,5 @@ function processesOf(
     lists[subject].push(index);
     if (lead !== subject) lists[lead].push(index);
   });
-  return flatten(lists);
+  return packLists(lists);
 }

@@ -1,11 +1,11 @@
 /** Records why a service has no primary, so that its downtime can be attributed. */
 import { NONE } from "../../kernel/none.ts";
-import type { RoleWait } from "../../model/service-data.ts";
-import { ROLE_WAITS } from "../../model/service-data.ts";
+import type { PrimaryWaitReason } from "../../model/service-data.ts";
+import { PRIMARY_WAIT_REASONS } from "../../model/service-data.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { ELECTION, MANAGEMENT, OPERATOR, type Phase, RESTORE } from "./phases.ts";
 
-const PHASE_OF_WAIT: Readonly<Record<RoleWait, Phase>> = {
+const PHASE_OF_WAIT: Readonly<Record<PrimaryWaitReason, Phase>> = {
   failover: ELECTION,
   switchover: ELECTION,
   standby: ELECTION,
@@ -26,11 +26,11 @@ export class PrimaryLossRecords {
   readonly primary: Int32Array;
   readonly phase: Uint8Array;
   /**
-   * For each service, what it is waiting for before it has a primary again, as an index into `ROLE_WAITS`.
+   * For each service, what it is waiting for before it has a primary again, as an index into `PRIMARY_WAIT_REASONS`.
    * The value is -1 while it has a primary.
    */
   private readonly wait: Int32Array;
-  private readonly awaited: ReadonlyMap<number, Partial<Record<RoleWait, readonly number[]>>>;
+  private readonly awaited: ReadonlyMap<number, Partial<Record<PrimaryWaitReason, readonly number[]>>>;
 
   constructor({ model, engine: { arrays }, parts }: Context) {
     const count = model.data === undefined ? 0 : model.services.length;
@@ -58,7 +58,7 @@ export class PrimaryLossRecords {
    * data.
    */
   awaitsStandby(service: number): boolean {
-    return ROLE_WAITS[this.wait[service]] === "standby";
+    return PRIMARY_WAIT_REASONS[this.wait[service]] === "standby";
   }
 
   /**
@@ -67,16 +67,16 @@ export class PrimaryLossRecords {
    * components that are up.
    */
   awaitedBy(service: number): readonly number[] {
-    return this.awaited.get(service)?.[ROLE_WAITS[this.wait[service]]] ?? [];
+    return this.awaited.get(service)?.[PRIMARY_WAIT_REASONS[this.wait[service]]] ?? [];
   }
 
-  waiting(service: number, wait: RoleWait, primary: number, incident: number): void {
+  waiting(service: number, wait: PrimaryWaitReason, primary: number, incident: number): void {
     // A failover that responders perform manually stays in the `OPERATOR` phase.
     const isManual = wait === "failover" && this.isWaiting(service) && this.phase[service] === OPERATOR;
     this.incident[service] = incident;
     this.primary[service] = primary;
     this.phase[service] = isManual ? OPERATOR : PHASE_OF_WAIT[wait];
-    this.wait[service] = ROLE_WAITS.indexOf(wait);
+    this.wait[service] = PRIMARY_WAIT_REASONS.indexOf(wait);
   }
 
   held(service: number): void {

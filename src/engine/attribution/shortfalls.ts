@@ -9,9 +9,9 @@ import type { Effect } from "../../model/effects.ts";
 import type { Context } from "../mechanisms/context.ts";
 
 /** The failure effects that make a host and all its instances unavailable. */
-export const UNREACHABLE: ReadonlySet<Effect> = new Set<Effect>(["down", "cut-off", "partition"]);
+export const UNREACHABLE_EFFECTS: ReadonlySet<Effect> = new Set<Effect>(["down", "cut-off", "partition"]);
 /** The failure effects that stall the disk I/O of the instances on a host. */
-export const STALLED: ReadonlySet<Effect> = new Set<Effect>(["stall"]);
+export const STORAGE_STALL_EFFECTS: ReadonlySet<Effect> = new Set<Effect>(["stall"]);
 
 /**
  * The unmet requirements of a host or domain, such as power, and the failure domains whose outage leaves them
@@ -123,8 +123,8 @@ export class ShortfallCache {
         const part = this.firstDomain + domain;
         if (this.up[part] === 1) continue;
         domains.push(part);
-        if (UNREACHABLE.has(requirement.effect)) unreachable.push(part);
-        if (STALLED.has(requirement.effect)) stalled.push(part);
+        if (UNREACHABLE_EFFECTS.has(requirement.effect)) unreachable.push(part);
+        if (STORAGE_STALL_EFFECTS.has(requirement.effect)) stalled.push(part);
       }
     }
     return requirements.length === 0 ? NO_SHORTFALL : { requirements, domains, unreachable, stalled };

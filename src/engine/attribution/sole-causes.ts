@@ -5,18 +5,18 @@
  * skipped.
  */
 import { NONE } from "../../kernel/none.ts";
-import type { Lists } from "../../model/lists.ts";
+import type { PackedLists } from "../../model/lists.ts";
 import type { Parts } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { ClusterState } from "../state/state.ts";
 import { MULTI_CAUSE } from "./members.ts";
 import { NO_PHASE } from "./phases.ts";
-import type { Reasons } from "./reasons.ts";
+import type { DownReasonRecords } from "./reasons.ts";
 
 export class SoleCauses {
   private readonly parts: Parts;
   private readonly state: ClusterState;
-  private readonly reasons: Reasons;
+  private readonly reasons: DownReasonRecords;
   /** Holds 1 for each host whose cluster contains a nested host, that is, a host that is itself a VM. */
   private readonly isNested: Uint8Array;
   /**
@@ -26,7 +26,7 @@ export class SoleCauses {
    */
   private readonly answer: Int32Array;
   /**
-   * For each cached result in `answer`, the value of the counter `Reasons.moment` when it was computed. The
+   * For each cached result in `answer`, the value of the counter `DownReasonRecords.moment` when it was computed. The
    * result is stale if the counter has advanced since.
    */
   private readonly moment: Float64Array;
@@ -36,7 +36,7 @@ export class SoleCauses {
    */
   private readonly keyRadix: number;
 
-  constructor({ model, parts, state }: Context, reasons: Reasons) {
+  constructor({ model, parts, state }: Context, reasons: DownReasonRecords) {
     this.parts = parts;
     this.state = state;
     this.reasons = reasons;
@@ -172,7 +172,7 @@ export class SoleCauses {
 
   /**
    * Returns the incident that alone keeps the host or failure domain `part` down. The answer is cached until
-   * the counter `Reasons.moment` changes.
+   * the counter `DownReasonRecords.moment` changes.
    */
   private cachedCause(part: number): number {
     if (this.moment[part] !== this.reasons.moment) {
@@ -224,7 +224,7 @@ export class SoleCauses {
    * if there are several. It considers the active failures that the first argument lists for `owner`, and the
    * outages of the failure domains in `lacking` (component indices).
    */
-  private causeAmong({ start, items }: Lists, owner: number, lacking: readonly number[]): number {
+  private causeAmong({ start, items }: PackedLists, owner: number, lacking: readonly number[]): number {
     const { processIncident } = this.reasons;
     let cause = NONE;
     for (let i = start[owner]; i < start[owner + 1]; i++) {

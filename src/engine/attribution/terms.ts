@@ -5,15 +5,15 @@
  * restores.
  */
 import { NONE } from "../../kernel/none.ts";
-import { flatten, type Lists } from "../../model/lists.ts";
+import { type PackedLists, packLists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
 import { MULTI_CAUSE, RequirementMembers, UP } from "./members.ts";
 import { NO_PHASE, type Phase } from "./phases.ts";
-import type { Reasons } from "./reasons.ts";
+import type { DownReasonRecords } from "./reasons.ts";
 
 /** A k-of-n requirement of a service, which is met while at least `need` of its components are up. */
-export interface TermState {
+export interface RequirementState {
   readonly need: number;
   readonly members: RequirementMembers;
   /**
@@ -48,10 +48,10 @@ export interface DownReasonCallbacks {
 
 export class RequirementCache {
   private readonly parts: Parts;
-  private readonly reasons: Reasons;
+  private readonly reasons: DownReasonRecords;
   private readonly explainer: DownReasonCallbacks;
-  private readonly ofService: readonly (readonly TermState[])[];
-  private readonly ofCluster: readonly TermState[];
+  private readonly ofService: readonly (readonly RequirementState[])[];
+  private readonly ofCluster: readonly RequirementState[];
   private readonly members: RequirementMembers[] = [];
   /**
    * For each entry of `members`, 1 if its cached record of down components is updated on every change, and 0
@@ -63,7 +63,7 @@ export class RequirementCache {
    * For each component, where it appears in the services' k-of-n requirements. Each entry is a pair: the
    * index of a set of required components, and the component's position in that set.
    */
-  private readonly occurrences: Lists;
+  private readonly occurrences: PackedLists;
   /**
    * For each host, the component indices of the down instances whose cached reason for being down must be
    * recomputed when that host changes.
@@ -87,13 +87,13 @@ export class RequirementCache {
    */
   private readonly clusterPhases: Int8Array;
 
-  constructor(model: Model, parts: Parts, reasons: Reasons, explainer: DownReasonCallbacks) {
+  constructor(model: Model, parts: Parts, reasons: DownReasonRecords, explainer: DownReasonCallbacks) {
     this.parts = parts;
     this.reasons = reasons;
     this.explainer = explainer;
     const occurrences = Array.from({ length: parts.count }, (): number[] => []);
     const indices = new Map<string, number>();
-    const termOf = (need: number, memberParts: Int32Array): TermState => {
+    const termOf = (need: number, memberParts: Int32Array): RequirementState => {
       const key = memberParts.join();
       const index = indices.get(key) ?? this.members.length;
       if (index === this.members.length) {
@@ -112,7 +112,7 @@ export class RequirementCache {
       ),
     );
     this.ofCluster = model.clusters.map(({ hosts }) => termOf(hosts.length, Int32Array.from(hosts)));
-    this.occurrences = flatten(occurrences);
+    this.occurrences = packLists(occurrences);
     this.isCurrent = new Uint8Array(this.members.length);
     const isNested = model.clusters.map(({ hosts }) =>
       hosts.some((host) => model.hosts[host].nestedIn !== undefined),
@@ -145,7 +145,7 @@ export class RequirementCache {
   }
 
   /** Returns the state of a service's k-of-n requirements as of the latest `update`. */
-  of(service: number): readonly TermState[] {
+  of(service: number): readonly RequirementState[] {
     const terms = this.ofService[service];
     for (let i = 0; i < terms.length; i++)
       if (this.isCurrent[terms[i].index] === 0) this.explainAll(terms[i].index);

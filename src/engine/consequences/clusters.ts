@@ -4,7 +4,7 @@ import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 import { OFF } from "../state/phases.ts";
-import { sharedReactions } from "./shared.ts";
+import { capacityChangeNotifiers } from "./shared.ts";
 
 export function clusterConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {
   const { model, state, parts, events } = context;
@@ -12,7 +12,7 @@ export function clusterConsequences(context: Context, mechanisms: Mechanisms): E
   const { isolation, selfFencing, restart, lockTakeover, hostEviction, volumes, migrations } = mechanisms;
   const { rebalancing, renewal, hiddenFaults, rollingStages, proactive, returnHome, quorums } = mechanisms;
   const { services, nesting, degradation } = mechanisms;
-  const { wakeMaintenance } = sharedReactions(context, mechanisms);
+  const { wakeMaintenance } = capacityChangeNotifiers(context, mechanisms);
 
   function domainChanged(part: number, up: boolean): void {
     if (model.domains[part - parts.firstDomain].level === "backup") state.backups[0] += up ? 1 : -1;

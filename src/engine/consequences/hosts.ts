@@ -4,7 +4,7 @@ import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 import { HOST_UP } from "../state/phases.ts";
-import { sharedReactions } from "./shared.ts";
+import { capacityChangeNotifiers } from "./shared.ts";
 
 export function hostConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {
   const { model, state } = context;
@@ -12,7 +12,7 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
   const { disabledHosts, isolation, selfFencing, restart, storageLoss, lockTakeover } = mechanisms;
   const { hostEviction, links, volumes, demand, migrations, renewal, maintenance, proactive } = mechanisms;
   const { quorums, nesting, overload, reservedHosts, stoppedVms, lostTargets } = mechanisms;
-  const { clusterChanged } = sharedReactions(context, mechanisms);
+  const { clusterChanged } = capacityChangeNotifiers(context, mechanisms);
 
   function leaveToResponders(host: number): void {
     restart.verdictWithheld(host);
@@ -127,7 +127,7 @@ export function hostEffectConsequences(context: Context, mechanisms: Mechanisms)
   const { failures, hosts, instances, detection, peerCheck, disabledHosts, isolation } = mechanisms;
   const { selfFencing, restart, storageLoss, lockTakeover, hostEviction, volumes } = mechanisms;
   const { migrations, maintenance, proactive, lostTargets } = mechanisms;
-  const { clusterChanged } = sharedReactions(context, mechanisms);
+  const { clusterChanged } = capacityChangeNotifiers(context, mechanisms);
 
   /**
    * Updates availability after a host's connectivity changes. The host comes first, then its volumes, and

@@ -4,14 +4,14 @@ import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 import { TARGET_LOST } from "../mechanisms/migration/outcomes.ts";
-import { sharedReactions } from "./shared.ts";
+import { capacityChangeNotifiers } from "./shared.ts";
 
 export function instanceConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {
   const { state, parts } = context;
   const { coldStarts, instances, disabledHosts, restart, volumes, hangingGuests, demand } = mechanisms;
   const { migrations, rebalancing, renewal, hiddenFaults, maintenance, proactive, returnHome } = mechanisms;
   const { nesting, degradation, overload, lostTargets, unschedulable } = mechanisms;
-  const { clusterChanged, wakeMaintenance } = sharedReactions(context, mechanisms);
+  const { clusterChanged, wakeMaintenance } = capacityChangeNotifiers(context, mechanisms);
   return {
     instanceStopping: (instance) => nesting.instanceStopping(instance),
     instancePaused: (instance) => instances.refresh(instance),

@@ -8,7 +8,7 @@ import { nestedHostByInstance } from "../../model/structure/nesting.ts";
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
-import type { NodeMonitor } from "../mechanisms/kubernetes/node-monitor.ts";
+import type { NodeControlMechanisms } from "../mechanisms/kubernetes/node-monitor.ts";
 import type { PodMechanisms } from "../mechanisms/kubernetes/pod-mechanisms.ts";
 import { replicaOf } from "../mechanisms/kubernetes/pod-table.ts";
 import { LOST } from "../state/phases.ts";
@@ -35,7 +35,7 @@ export function kubernetesConsequences(context: Context, mechanisms: Mechanisms)
 function nodeConsequences(
   { model }: Context,
   { detection }: Mechanisms,
-  { nodes, planes }: NodeMonitor,
+  { nodes, planes }: NodeControlMechanisms,
 ): EventHandlers {
   const connectionChanged = (host: number): void => nodes.connectionChanged(host);
   return {

@@ -12,7 +12,7 @@ type SharedReactions = Record<"clusterChanged" | "wakeMaintenance", (index: numb
  * Returns `clusterChanged` and `wakeMaintenance`, which event handlers call to notify the mechanisms that are
  * waiting for capacity.
  */
-export function sharedReactions({ model }: Context, mechanisms: Mechanisms): SharedReactions {
+export function capacityChangeNotifiers({ model }: Context, mechanisms: Mechanisms): SharedReactions {
   const { lockTakeover, rebalancing, hostStages, maintenance, proactive, returnHome } = mechanisms;
   const { overload, maintenanceRequests } = mechanisms;
 

@@ -7,7 +7,7 @@ import { isSoftwareFault } from "../../model/failures.ts";
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
-import type { DataServices } from "../mechanisms/failover/data-services.ts";
+import type { ServiceDataRoles } from "../mechanisms/failover/data-services.ts";
 import type { Partitions } from "../mechanisms/sites/partitions.ts";
 
 export function siteConsequences(context: Context, { partitions, data }: Mechanisms): EventHandlers[] {
@@ -53,7 +53,7 @@ function partitionConsequences({ parts }: Context, partitions: Partitions): Even
 
 function dataConsequences(
   { model, parts }: Context,
-  data: DataServices,
+  data: ServiceDataRoles,
   partitions?: Partitions,
 ): EventHandlers {
   const { sharedDisks } = data;

@@ -3,13 +3,13 @@
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
-import { sharedReactions } from "./shared.ts";
+import { capacityChangeNotifiers } from "./shared.ts";
 
 export function storageConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {
   const { state, parts, events } = context;
   const { instances, restart, lockTakeover, volumes, hangingGuests, hiddenFaults, quorums } = mechanisms;
   const { nesting } = mechanisms;
-  const { wakeMaintenance } = sharedReactions(context, mechanisms);
+  const { wakeMaintenance } = capacityChangeNotifiers(context, mechanisms);
   return {
     volumeDown: (instance) => hiddenFaults.inspectDatastoreOf(instance),
     backupUnavailable: () => hiddenFaults.inspectBackups(),

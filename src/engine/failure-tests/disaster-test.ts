@@ -6,7 +6,7 @@
 import { WEEK } from "../../model/hours.ts";
 import { type Disaster, type DisasterModel, disasterModel } from "../../model/injection/disasters.ts";
 import type { Model } from "../../model/model.ts";
-import type { LossyRecovery, RoleWait } from "../../model/service-data.ts";
+import type { LossyRecovery, PrimaryWaitReason } from "../../model/service-data.ts";
 import { DAY } from "../../text/units.ts";
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
@@ -15,7 +15,7 @@ import type { SimulationOptions } from "../simulation.ts";
 import { FailureProbe } from "./failure-probe.ts";
 
 /** The time after which a service that is still down counts as not recovering, in seconds. */
-export const RECOVERY_MAX = 30 * DAY;
+export const RECOVERY_TIME_LIMIT = 30 * DAY;
 /**
  * The golden ratio minus 1. The fractional parts of its multiples are spread evenly between 0 and 1, however
  * many of them are taken.
@@ -83,7 +83,7 @@ export class DisasterTest {
     this.eventOf = prepared.eventOf;
     this.times = times;
     this.afterRepair = failbacks.length === 0 ? DAY : WEEK + Math.max(...failbacks);
-    const horizon = times.at + WEEK + times.duration + this.afterRepair + RECOVERY_MAX + DAY;
+    const horizon = times.at + WEEK + times.duration + this.afterRepair + RECOVERY_TIME_LIMIT + DAY;
     this.simulation = new FailureProbe(
       { ...prepared.model, warmUp: times.at, horizon },
       {
@@ -149,7 +149,7 @@ export class DisasterTest {
   }
 
   /**
-   * Observes the services for at least `least` seconds, and then until all are up or `RECOVERY_MAX` has
+   * Observes the services for at least `least` seconds, and then until all are up or `RECOVERY_TIME_LIMIT` has
    * passed. If responders were called, it reruns the test without them to find the services that need them.
    * The callback `repeat` must replay the test up to the start of the observation.
    */
@@ -157,7 +157,7 @@ export class DisasterTest {
     const { simulation, watch } = this;
     const from = this.now;
     simulation.advance(from + least);
-    while (watch.isAnyDown() && this.now < from + RECOVERY_MAX) simulation.advance(this.now + DAY);
+    while (watch.isAnyDown() && this.now < from + RECOVERY_TIME_LIMIT) simulation.advance(this.now + DAY);
     const outcomes = watch.outcomes();
     const hasRecovered = ({ outage }: RecoveryOutcome) => outage > 0 && outage < Infinity;
     if (!watch.wereRespondersCalled || !outcomes.some(hasRecovered)) return outcomes;
@@ -261,7 +261,7 @@ class RecoveryWatch extends Listener {
     this.downSince[service] = up ? Number.NaN : now;
   }
 
-  override roleWaiting(service: number, wait: RoleWait): void {
+  override roleWaiting(service: number, wait: PrimaryWaitReason): void {
     const { model, engine } = this.context;
     if (wait === "switchover" && !model.data?.find((data) => data.service === service)?.failover.isAutomatic)
       this.switchedAt = engine.queue.now;

@@ -24,13 +24,13 @@ const TIMES = { at: HOUR, apart: 0, duration: 2 * DAY };
 const AMPLE = 1024;
 
 /** The status of a service at the end of a peak load test, after it has had time to recover. */
-export type LoadCondition = "healthy" | "degraded" | "down";
+export type PeakLoadServiceStatus = "healthy" | "degraded" | "down";
 
 /**
  * Returns a copy of `model` in which each cluster's CPU demand stays at the level of its busiest hour of the
  * day, without noise. All hosts are present from the beginning, and instances never fail to start.
  */
-export function atPeak(model: Model): Model {
+export function withPeakCpuDemand(model: Model): Model {
   const shareAt = ({ mean, daily, peak }: DemandProfile, hour: number) =>
     Math.min(1, mean * Math.max(0, 1 + daily * cosineOfTurns((hour * HOUR - peak) / DAY)));
   const totals = model.clusters.map(() => new Float64Array(DAY / HOUR));
@@ -147,7 +147,7 @@ export class PeakLoadTest {
    * Applies `failure` to the healthy site and never repairs it. Returns the final condition of each of
    * `services`.
    */
-  run({ points, events }: TestedFailure, services: readonly number[]): LoadCondition[] {
+  run({ points, events }: TestedFailure, services: readonly number[]): PeakLoadServiceStatus[] {
     const simulation = this.#simulation;
     const all = [
       ...points.flatMap(({ kind, index }) => this.#eventOf.get(`${kind} ${index}`) ?? []),

@@ -30,7 +30,7 @@ const WORK_MAX = 150_000;
 const SCORES_PER_COMPONENT = 50;
 
 /** The sample size for checks that rarely depend on the placement, such as whether instances fit. */
-export const SMALL_SAMPLE = 32;
+export const SMALL_PLACEMENT_SAMPLE_SIZE = 32;
 
 const SIZE_LIMITS: readonly PlacementRefusal[] = ["too few threads", "too little memory", "disk full"];
 
@@ -58,7 +58,7 @@ export function sampledPlacements(model: Model, limit = SAMPLE_MAX, work = 0): r
  * `placements` in which that instance has no host, and returns undefined if admission control refused the
  * instance.
  */
-export function unplacedReasons(
+export function createUnplacedExplainer(
   model: Model,
   placements: readonly SampledPlacement[],
 ): (instance: number) => PlacementRefusal | undefined {
@@ -96,8 +96,8 @@ export function cacheSampledPlacements(model: Model, sample: readonly SampledPla
 }
 
 /** Returns whether the initial placement differs between replications. */
-export function isPlacementDrawn(model: Model): boolean {
-  const [first, ...others] = sampledPlacements(model, SMALL_SAMPLE);
+export function isInitialPlacementRandom(model: Model): boolean {
+  const [first, ...others] = sampledPlacements(model, SMALL_PLACEMENT_SAMPLE_SIZE);
   return others.some((placement) => placement.some((host, instance) => host !== first[instance]));
 }
 

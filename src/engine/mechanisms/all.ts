@@ -3,61 +3,61 @@
 import { hasSiteLinksOrVoters } from "../../model/sites.ts";
 import { BadChanges } from "./changes/bad-changes.ts";
 import { DrainMoves } from "./changes/drain-moves.ts";
-import { HostStages } from "./changes/host-stages.ts";
+import { HostStageRunner } from "./changes/host-stages.ts";
 import { Maintenance } from "./changes/maintenance.ts";
 import { MaintenanceRequests } from "./changes/maintenance-requests.ts";
 import { OperatorErrors } from "./changes/operator-errors.ts";
-import { RollingStages } from "./changes/rolling-stages.ts";
+import { InPlaceStageRunner } from "./changes/rolling-stages.ts";
 import { Rollouts } from "./changes/rollouts.ts";
 import type { Context, Mechanism, PartFilter } from "./context.ts";
 import { Demand } from "./demand/demand.ts";
-import { DataServices } from "./failover/data-services.ts";
+import { ServiceDataRoles } from "./failover/data-services.ts";
 import { ColdStarts } from "./failures/cold-starts.ts";
 import { CommonCauses } from "./failures/common-causes.ts";
-import { Dependencies } from "./failures/dependencies.ts";
-import { Destruction } from "./failures/destruction.ts";
+import { DomainDependencies } from "./failures/dependencies.ts";
+import { DestructiveFailures } from "./failures/destruction.ts";
 import { Failures } from "./failures/failures.ts";
 import { HiddenFaults } from "./failures/hidden-faults.ts";
 import { Impairments } from "./failures/impairments.ts";
-import { Renewal } from "./failures/renewal.ts";
-import { Script } from "./failures/script.ts";
+import { SoftwareRejuvenation } from "./failures/renewal.ts";
+import { ScriptRunner } from "./failures/script.ts";
 import { Stuns } from "./failures/stuns.ts";
-import { Traces } from "./failures/traces.ts";
+import { OutageLogReplay } from "./failures/traces.ts";
 import { Hosts } from "./hosts.ts";
 import { Instances } from "./instances.ts";
 import { createIsUp } from "./is-up.ts";
-import { NodeMonitor } from "./kubernetes/node-monitor.ts";
+import { NodeControlMechanisms } from "./kubernetes/node-monitor.ts";
 import { PodMechanisms } from "./kubernetes/pod-mechanisms.ts";
-import { Links } from "./links.ts";
-import { LostTargets } from "./migration/lost-targets.ts";
+import { HostNetworkLinks } from "./links.ts";
+import { LostTargetPods } from "./migration/lost-targets.ts";
 import { Migrations } from "./migration/migration.ts";
 import { ReturnHome } from "./migration/return-home.ts";
 import { UnschedulableMigrations } from "./migration/unschedulable-migrations.ts";
-import { Nesting } from "./nesting.ts";
+import { NestedClusters } from "./nesting.ts";
 import { Degradation } from "./overload/degradation.ts";
-import { HostClaims } from "./overload/host-claims.ts";
+import { HostResourceDemand } from "./overload/host-claims.ts";
 import { Overload } from "./overload/overload.ts";
 import { AdmissionControl } from "./placement/admission.ts";
-import { GroupRaces } from "./placement/group-races.ts";
+import { AntiAffinityRaces } from "./placement/group-races.ts";
 import { Placement } from "./placement/placement.ts";
-import { Preemptions } from "./placement/preemption.ts";
+import { VmPreemptionPlanner } from "./placement/preemption.ts";
 import { ProactiveHa } from "./proactive.ts";
 import { QuorumGroups } from "./quorums/groups.ts";
 import { Rebalancing } from "./rebalancing/rebalancing.ts";
 import { BmcPower } from "./recovery/bmc-power.ts";
-import { Detection } from "./recovery/detection.ts";
+import { HostFailureDetection } from "./recovery/detection.ts";
 import { DisabledHosts } from "./recovery/disabled-hosts.ts";
 import { HostEviction } from "./recovery/host-eviction.ts";
 import { HostHealth } from "./recovery/host-health.ts";
-import { Isolation } from "./recovery/isolation.ts";
+import { HostIsolationResponse } from "./recovery/isolation.ts";
 import { LockTakeover } from "./recovery/lock-takeover.ts";
 import { PeerCheck } from "./recovery/peer-check.ts";
 import { Remediation } from "./recovery/remediation.ts";
 import { ReservedHosts } from "./recovery/reserved-hosts.ts";
-import { Restart } from "./recovery/restart.ts";
+import { RestartCoordinator } from "./recovery/restart.ts";
 import { SelfFencing } from "./recovery/self-fencing.ts";
-import { StoppedVms } from "./recovery/stopped-vms.ts";
-import { StorageLoss } from "./recovery/storage-loss.ts";
+import { StoppedVmEvacuation } from "./recovery/stopped-vms.ts";
+import { StorageLossResponse } from "./recovery/storage-loss.ts";
 import { Responders } from "./responders/responders.ts";
 import { Services } from "./services.ts";
 import { Partitions } from "./sites/partitions.ts";
@@ -73,11 +73,11 @@ export type Mechanisms = ReturnType<typeof createMechanisms>;
 export function createMechanisms(context: Context) {
   const responders = new Responders(context);
   const failures = new Failures(context, responders);
-  const dependencies = new Dependencies(context);
+  const dependencies = new DomainDependencies(context);
   const quorums = new QuorumGroups(context, responders);
   const services = new Services(context);
   const isUp = createIsUp(context, dependencies, quorums, services);
-  const renewal = new Renewal(context, failures);
+  const renewal = new SoftwareRejuvenation(context, failures);
   const commonCauses = new CommonCauses(context, failures, isUp);
   const hosts = new Hosts(context);
   const instances = new Instances(context);
@@ -85,16 +85,16 @@ export function createMechanisms(context: Context) {
   const admission = new AdmissionControl(context);
   const health = new HostHealth(context);
   const power = new BmcPower(context, dependencies);
-  const races = new GroupRaces(context, placement);
-  const preemptions = new Preemptions(context, placement);
+  const races = new AntiAffinityRaces(context, placement);
+  const preemptions = new VmPreemptionPlanner(context, placement);
   const reservedHosts = new ReservedHosts(context, placement.failoverHosts);
   const remediation = new Remediation(context, health, power, reservedHosts, (cluster): boolean =>
     hostStages.isUpgrading(cluster),
   );
-  const detection = new Detection(context, health, remediation);
+  const detection = new HostFailureDetection(context, health, remediation);
   const { clusters } = context.model;
   const monitor = clusters.some(({ nodes }) => nodes !== undefined)
-    ? new NodeMonitor(context, (cluster) => detection.isWatching(cluster))
+    ? new NodeControlMechanisms(context, (cluster) => detection.isWatching(cluster))
     : undefined;
   const kubernetes =
     monitor !== undefined && clusters.some((cluster) => cluster.kubernetes !== undefined)
@@ -103,9 +103,9 @@ export function createMechanisms(context: Context) {
   const drains = kubernetes?.plannedDrains;
   const peerCheck = new PeerCheck(context, health);
   const disabledHosts = new DisabledHosts(context, responders);
-  const isolation = new Isolation(context, instances, detection);
+  const isolation = new HostIsolationResponse(context, instances, detection);
   const selfFencing = new SelfFencing(context);
-  const restart = new Restart(context, responders, {
+  const restart = new RestartCoordinator(context, responders, {
     instances,
     placement,
     admission,
@@ -114,17 +114,17 @@ export function createMechanisms(context: Context) {
     preemptions,
     reservedHosts,
   });
-  const storageLoss = new StorageLoss(context, placement, restart);
+  const storageLoss = new StorageLossResponse(context, placement, restart);
   const lockTakeover = new LockTakeover(context, { detection, placement, restart });
   const hostEviction = new HostEviction(context, restart);
-  const links = new Links(context);
+  const links = new HostNetworkLinks(context);
   const volumes = new Volumes(context, links, responders);
   const hangingGuests = new HangingGuests(context);
-  const hostClaims = new HostClaims(context);
+  const hostClaims = new HostResourceDemand(context);
   const demand = new Demand(context, hostClaims);
   const migrations = new Migrations(context, links, placement);
   const rebalancing = new Rebalancing(context, migrations, demand, placement, restart);
-  const lostTargets = new LostTargets(context, responders);
+  const lostTargets = new LostTargetPods(context, responders);
   const unschedulable = new UnschedulableMigrations(context, migrations);
   const maintenance = new Maintenance(context, {
     migrations,
@@ -145,21 +145,21 @@ export function createMechanisms(context: Context) {
     drains,
   });
   const maintenanceRequests = new MaintenanceRequests(context, maintenance, admission);
-  const hostStages = new HostStages(context, { maintenance, admission, volumes: volumes.drainGate });
+  const hostStages = new HostStageRunner(context, { maintenance, admission, volumes: volumes.drainGate });
   const hiddenFaults = new HiddenFaults(context, failures.repairs, isUp, (cluster) =>
     hostStages.isAtWorkIn(cluster),
   );
-  const rollingStages = new RollingStages(context, { failures, hiddenFaults, restart, isUp, drains });
+  const rollingStages = new InPlaceStageRunner(context, { failures, hiddenFaults, restart, isUp, drains });
   const rollouts = new Rollouts(context, hostStages, rollingStages, kubernetes?.updates);
   const badChanges = new BadChanges(context, failures, responders);
   const operatorErrors = new OperatorErrors(context, failures, isUp);
-  const destruction = new Destruction(context, dependencies);
+  const destruction = new DestructiveFailures(context, dependencies);
   const impairments = new Impairments(context, failures, dependencies);
-  const script = new Script(context, failures, impairments, maintenanceRequests, kubernetes?.kubectl);
-  const traces = new Traces(context, failures);
+  const script = new ScriptRunner(context, failures, impairments, maintenanceRequests, kubernetes?.kubectl);
+  const traces = new OutageLogReplay(context, failures);
   const proactive = new ProactiveHa(context, migrations, placement);
   const returnHome = new ReturnHome(context, migrations, placement);
-  const nesting = new Nesting(context, quorums);
+  const nesting = new NestedClusters(context, quorums);
   const stuns = new Stuns(context, { failures, instances, nesting, quorums });
   const degradation = new Degradation(context, { isUp, services, quorums, nesting });
   const overload = new Overload(context, {
@@ -184,7 +184,7 @@ export function createMechanisms(context: Context) {
       })
     : undefined;
   const data =
-    context.model.data && new DataServices(context, { isUp, services, partitions, responders }, volumes);
+    context.model.data && new ServiceDataRoles(context, { isUp, services, partitions, responders }, volumes);
   return {
     // `createIsSettled` checks the mechanisms in this order. `quorums` and `volumes` come first because they
     // are the likeliest to have unfinished work.
@@ -206,7 +206,7 @@ export function createMechanisms(context: Context) {
     peerCheck,
     disabledHosts,
     reservedHosts,
-    stoppedVms: new StoppedVms(context, placement.failoverHosts, reservedHosts),
+    stoppedVms: new StoppedVmEvacuation(context, placement.failoverHosts, reservedHosts),
     isolation,
     selfFencing,
     restart,

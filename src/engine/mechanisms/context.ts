@@ -6,8 +6,8 @@
 import type { Engine } from "../../kernel/engine.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
-import type { SourceNumbers } from "../../model/source-numbers.ts";
-import type { OnDemandChances } from "../state/chances.ts";
+import type { FailureSourceNumbers } from "../../model/source-numbers.ts";
+import type { FailureOnDemandChances } from "../state/chances.ts";
 import type { CurrentSamplePath } from "../state/path.ts";
 import type { ClusterState } from "../state/state.ts";
 import type { Events } from "./events.ts";
@@ -18,13 +18,13 @@ export interface Context {
   readonly engine: Engine;
   readonly state: ClusterState;
   readonly parts: Parts;
-  readonly sources: SourceNumbers;
+  readonly sources: FailureSourceNumbers;
   /**
    * The history being simulated and its importance-sampling weight. The history is either the nominal path or
    * a branch with a forced failure.
    */
   readonly path: CurrentSamplePath;
-  readonly chances: OnDemandChances;
+  readonly chances: FailureOnDemandChances;
   /** The event dispatcher, through which a mechanism announces what has happened. */
   readonly events: Events;
 }

@@ -17,7 +17,7 @@ export abstract class Listener extends Events {}
  */
 export type EventHandlers = Partial<Events> & { readonly [key: symbol]: never };
 
-/** Anything that `connect` can deliver events to. */
+/** Anything that `connectListeners` can deliver events to. */
 export type Subscriber = Listener | EventHandlers;
 
 /** Whether `new Function` may be used. Outside Node, a content security policy commonly forbids it. */
@@ -29,7 +29,7 @@ export function hasHandlerFor(subscriber: Subscriber, name: EventName): boolean 
 }
 
 /** Makes each method of `events` call, in order, the `listeners` that handle that event. */
-export function connect(events: Events, listeners: readonly Subscriber[]): void {
+export function connectListeners(events: Events, listeners: readonly Subscriber[]): void {
   for (const name of EVENT_NAMES) {
     const subscribers = listeners.filter((listener) => hasHandlerFor(listener, name));
     const value = (CAN_GENERATE_CODE ? generatedDispatcher : loopingDispatcher)(name, subscribers);

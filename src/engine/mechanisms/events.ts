@@ -9,7 +9,7 @@ import type { StorageHostChange } from "../../model/datastores.ts";
 import type { Effect } from "../../model/effects.ts";
 import type { PlacementRefusal } from "../../model/placement-refusals.ts";
 import type { EvacuationFailure, NotDeclaredDeadReason } from "../../model/policies/recovery.ts";
-import type { SilentVoter } from "../../model/quorums.ts";
+import type { UnresponsiveMemberRole } from "../../model/quorums.ts";
 import type { TimelineEvent } from "../timeline/table.ts";
 import type { Obstacle } from "./changes/obstacles.ts";
 import { KubernetesEvents } from "./kubernetes/events.ts";
@@ -35,12 +35,12 @@ export class Events extends SiteEvents {
 
   /**
    * A random failure is about to occur or to be announced. `_source` identifies it, such as the crash of one
-   * particular host. `SourceNumbers` defines the numbering.
+   * particular host. `FailureSourceNumbers` defines the numbering.
    */
   sourceFailing(_source: number): void {}
   /**
    * An action that can fail on demand, such as a generator start, has succeeded this time. `_source`
-   * identifies the avoided failure, as numbered by `SourceNumbers`.
+   * identifies the avoided failure, as numbered by `FailureSourceNumbers`.
    */
   sourceSpared(_source: number): void {}
 
@@ -333,7 +333,7 @@ export class Events extends SiteEvents {
   /** A quorum group has elected a new leader after an interruption. */
   leaderElected(_quorum: number): void {}
   /** A quorum group is about to stop serving, because a member still runs but does not respond. */
-  quorumStalled(_quorum: number, _wait: SilentVoter): void {}
+  quorumStalled(_quorum: number, _wait: UnresponsiveMemberRole): void {}
   /**
    * A quorum group is about to serve again without an election. `wasBlocked` is true if it had a leader, but
    * its clients were waiting for a silent member.

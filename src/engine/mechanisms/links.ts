@@ -5,7 +5,7 @@
  */
 import type { Context, Mechanism } from "./context.ts";
 
-export class Links implements Mechanism {
+export class HostNetworkLinks implements Mechanism {
   readonly hasUnfinishedWork = false;
   /** For each host, the nominal bandwidth of its link, in bytes per second. */
   private readonly bandwidth: Float64Array;

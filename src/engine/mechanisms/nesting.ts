@@ -19,7 +19,7 @@ const CUT_OFF = 1;
 const DOWN = 2;
 const EFFECTS = ["cut-off", "cut-off", "down"] as const;
 
-export class Nesting implements Mechanism {
+export class NestedClusters implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly quorums: QuorumGroups;

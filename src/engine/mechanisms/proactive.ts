@@ -13,12 +13,12 @@
 
 import { sample } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";
-import { ShortLists } from "../../kernel/short-lists.ts";
+import { SortedListSet } from "../../kernel/short-lists.ts";
 import { builtInCauseIndex } from "../../model/parts.ts";
 import { RUNNING } from "../state/phases.ts";
 import type { Context, Mechanism } from "./context.ts";
 import type { Migrations } from "./migration/migration.ts";
-import { WARNING } from "./migration/outcomes.ts";
+import { FAILURE_WARNING_MIGRATION } from "./migration/outcomes.ts";
 import { DEFAULT_PLACEMENT } from "./placement/options.ts";
 import type { Placement } from "./placement/placement.ts";
 
@@ -55,7 +55,7 @@ export class ProactiveHa implements Mechanism {
    * For each cluster, the hosts whose failure warning proactive HA is handling. Each is quarantined, drained,
    * or waiting for one of these actions to begin.
    */
-  private readonly busy: ShortLists;
+  private readonly busy: SortedListSet;
 
   // The instance that is being placed. It is a field so that `keepsSoftRules` needs no closure per call.
   private instance = NONE;
@@ -79,7 +79,7 @@ export class ProactiveHa implements Mechanism {
     this.stage = arrays.uint8(count);
     this.isSevere = arrays.uint8(count);
     this.incident = arrays.int32(count);
-    this.busy = new ShortLists(arrays, model.clusters.length, count);
+    this.busy = new SortedListSet(arrays, model.clusters.length, count);
   }
 
   /** Schedules the reaction to a warning that `host` is going to fail. */
@@ -158,7 +158,7 @@ export class ProactiveHa implements Mechanism {
       if (state.phase[instance] !== RUNNING || this.migrations.isMigrating(instance)) continue;
       this.instance = instance;
       const target = this.placement.choose(instance, DEFAULT_PLACEMENT, admits);
-      if (target >= 0) this.migrations.request(instance, target, WARNING);
+      if (target >= 0) this.migrations.request(instance, target, FAILURE_WARNING_MIGRATION);
     }
   }
 

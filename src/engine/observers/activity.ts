@@ -4,7 +4,7 @@
  */
 
 import type { Engine } from "../../kernel/engine.ts";
-import type { Times } from "../../kernel/times.ts";
+import type { JournaledTimes } from "../../kernel/times.ts";
 import type { Model } from "../../model/model.ts";
 import { sum } from "../../statistics/sum.ts";
 import { ColumnLog } from "../../tables/column-log.ts";
@@ -15,7 +15,7 @@ import {
   COMPLETED,
   type MigrationOutcome,
   type MigrationReason,
-  REBALANCING,
+  REBALANCING_MIGRATION,
 } from "../mechanisms/migration/outcomes.ts";
 import { Stopwatches } from "./stopwatches.ts";
 
@@ -38,12 +38,12 @@ const COUNTER = Object.fromEntries(ACTIVITY_COUNTERS.map((name, index) => [name,
 /** The value of `strandedSince` for an instance that is not waiting for a host to take it. */
 const NOT_STRANDED = -1;
 
-export class Activity extends Listener {
+export class ActivityObserver extends Listener {
   readonly rows = new ColumnLog(ACTIVITY);
   private readonly model: Model;
   private readonly engine: Engine;
   private readonly counts: Float64Array;
-  private readonly strandedSince: Times;
+  private readonly strandedSince: JournaledTimes;
   private readonly strandedSeconds: Float64Array;
   /** The time in seconds up to which each cluster's CPU demand has been accumulated. */
   private readonly demandSince: Float64Array;
@@ -111,7 +111,7 @@ export class Activity extends Listener {
     this.stunnedSeconds[0] += downtime;
     this.count(COUNTER.migrations);
     if (outcome !== COMPLETED) this.count(COUNTER.migrations_failed);
-    if (reason === REBALANCING) this.count(COUNTER.rebalancing_moves);
+    if (reason === REBALANCING_MIGRATION) this.count(COUNTER.rebalancing_moves);
   }
 
   override rebalancerEvicting(): void {

@@ -21,7 +21,7 @@ import type { CurrentSamplePath } from "../state/path.ts";
 import type { Incidents } from "./incidents.ts";
 import { RecoveryTotals, recoveryTotalCount } from "./recovery-totals.ts";
 import type { RuleViolations } from "./rule-violations.ts";
-import { UnforcedRows } from "./unforced-rows.ts";
+import { NominalPathOutageLog } from "./unforced-rows.ts";
 
 /** The value of `downSince` for a service that is up. */
 const UP = -1;
@@ -36,13 +36,13 @@ export const STATISTICS_PER_SERVICE = 4;
 /** For each recovery phase, the position of its column in the outages table. */
 const PHASE_COLUMNS = PHASES.map((phase) => OUTAGES.columns.findIndex(({ name }) => name === `${phase}_s`));
 
-export class Availability extends Listener {
+export class AvailabilityObserver extends Listener {
   readonly outages = new ColumnLog(OUTAGES);
   readonly totals = new ColumnLog(REPLICATIONS);
   /** The weighted degraded time of each service in this replication, which `DegradedTime` adds to. */
   readonly degraded: Float64Array;
   readonly recovery: RecoveryTotals;
-  readonly unforced: UnforcedRows;
+  readonly unforced: NominalPathOutageLog;
   private readonly firstService: number;
   private readonly model: Model;
   private readonly engine: Engine;
@@ -98,7 +98,7 @@ export class Availability extends Listener {
     this.displacedBy = engine.arrays.int32(services);
     this.latestInBranch = engine.arrays.int32(services).fill(NONE);
     this.path = path;
-    this.unforced = new UnforcedRows(path);
+    this.unforced = new NominalPathOutageLog(path);
     this.statistics = engine.counts.float64(STATISTICS_PER_SERVICE * services + recoveryTotalCount(model));
     this.downtime = this.statistics.subarray(0, services);
     this.count = this.statistics.subarray(services, 2 * services);

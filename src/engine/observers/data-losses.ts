@@ -10,16 +10,21 @@ import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import type { Incidents } from "./incidents.ts";
 import type { RecoveryTotals } from "./recovery-totals.ts";
-import type { UnforcedRows } from "./unforced-rows.ts";
+import type { NominalPathOutageLog } from "./unforced-rows.ts";
 
 export class DataLosses extends Listener {
   readonly rows = new ColumnLog(LOSSES);
   private readonly context: Context;
   private readonly incidents: Incidents;
   private readonly totals: RecoveryTotals;
-  private readonly unforced: UnforcedRows;
+  private readonly unforced: NominalPathOutageLog;
 
-  constructor(context: Context, incidents: Incidents, totals: RecoveryTotals, unforced: UnforcedRows) {
+  constructor(
+    context: Context,
+    incidents: Incidents,
+    totals: RecoveryTotals,
+    unforced: NominalPathOutageLog,
+  ) {
     super();
     this.context = context;
     this.incidents = incidents;

@@ -8,7 +8,7 @@
 import type { Engine } from "../../kernel/engine.ts";
 import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
-import type { Times } from "../../kernel/times.ts";
+import type { JournaledTimes } from "../../kernel/times.ts";
 import type { Parts } from "../../model/parts.ts";
 import { ColumnLog } from "../../tables/column-log.ts";
 import { INCIDENTS } from "../../tables/tables.ts";
@@ -51,7 +51,7 @@ export class Incidents extends Listener {
    * if no failure currently has it down.
    */
   private readonly instanceLostBy: Int32Array;
-  private readonly instanceLostAt: Times;
+  private readonly instanceLostAt: JournaledTimes;
   private readonly isStranded: Uint8Array;
   /** The undo log of `instanceLostBy` and `isStranded`. */
   private readonly journal: Journal;

@@ -9,19 +9,19 @@ import type { ColumnArray, ColumnBatch, Table } from "../../tables/table.ts";
 import { OutageAttribution } from "../attribution/outage-attribution.ts";
 import { ComponentFailedTimes } from "../attribution/part-times.ts";
 import { ReasonRecorder } from "../attribution/reason-recorder.ts";
-import { Reasons, type VolumeHolders } from "../attribution/reasons.ts";
+import { DownReasonRecords, type VolumeHolders } from "../attribution/reasons.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { type EventHandlers, hasHandlerFor, type Subscriber } from "../mechanisms/dispatcher.ts";
 import { EVENT_NAMES } from "../mechanisms/events.ts";
-import { Activity } from "./activity.ts";
-import { Availability } from "./availability.ts";
+import { ActivityObserver } from "./activity.ts";
+import { AvailabilityObserver } from "./availability.ts";
 import { DataLosses } from "./data-losses.ts";
 import { DegradedTime } from "./degraded-time.ts";
 import { Incidents } from "./incidents.ts";
 import { MigrationRows } from "./migration-rows.ts";
 import { RuleViolations } from "./rule-violations.ts";
 
-export interface ObservedSnapshot {
+export interface ObserversSnapshot {
   readonly logs: readonly (readonly ColumnArray[])[];
   readonly open: Int32Array;
 }
@@ -29,13 +29,13 @@ export interface ObservedSnapshot {
 export class Observers {
   /** The observers' event listeners, in the order in which they must be notified. */
   readonly listeners: readonly Subscriber[];
-  readonly reasons: Reasons;
+  readonly reasons: DownReasonRecords;
   private readonly partTimes: ComponentFailedTimes;
   readonly incidents: Incidents;
   private readonly attribution: OutageAttribution;
-  private readonly availability: Availability;
+  private readonly availability: AvailabilityObserver;
   private readonly degradedTime: DegradedTime;
-  private readonly activity: Activity;
+  private readonly activity: ActivityObserver;
   private readonly violations: RuleViolations;
   private readonly logs: readonly ColumnLog<Table>[];
   /**
@@ -66,14 +66,14 @@ export class Observers {
    */
   constructor(context: Context, holders: VolumeHolders, withMigrations: boolean) {
     this.partTimes = new ComponentFailedTimes(context);
-    const reasons = new Reasons(context, holders);
+    const reasons = new DownReasonRecords(context, holders);
     this.reasons = reasons;
     this.incidents = new Incidents(context, this.partTimes);
     this.attribution = new OutageAttribution(context, reasons, this.incidents, this.partTimes);
     this.violations = new RuleViolations(context, this.incidents);
-    this.availability = new Availability(context, this.incidents, this.attribution, this.violations);
+    this.availability = new AvailabilityObserver(context, this.incidents, this.attribution, this.violations);
     this.degradedTime = new DegradedTime(context, this.incidents, this.availability.degraded);
-    this.activity = new Activity(context);
+    this.activity = new ActivityObserver(context);
     const migrations = withMigrations ? [new MigrationRows(context)] : [];
     const losses = simulatesDataLoss(context.model.services)
       ? [new DataLosses(context, this.incidents, this.availability.recovery, this.availability.unforced)]
@@ -231,7 +231,7 @@ export class Observers {
   }
 
   /** Returns a snapshot of the recorded data that is stored outside the engine's state arrays. */
-  copy(): ObservedSnapshot {
+  copy(): ObserversSnapshot {
     return {
       logs: this.logs.map((log) => log.table.columns.map((_, column) => log.view(column).slice())),
       open: this.incidents.copyOpen(),
@@ -239,7 +239,7 @@ export class Observers {
   }
 
   /** Restores the recorded data from a snapshot that `copy` returned. */
-  restore({ logs, open }: ObservedSnapshot): void {
+  restore({ logs, open }: ObserversSnapshot): void {
     this.logs.forEach((log, index) => {
       log.clear();
       log.addRows(logs[index], 0, logs[index][0].length);

@@ -11,7 +11,7 @@ import { ColumnLog } from "../../tables/column-log.ts";
 import { VIOLATIONS } from "../../tables/tables.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
-import type { Rules } from "../state/rules.ts";
+import type { PlacementRuleTracker } from "../state/rules.ts";
 import type { Incidents } from "./incidents.ts";
 
 const NEVER = -1;
@@ -21,7 +21,7 @@ export class RuleViolations extends Listener {
   private readonly model: Model;
   private readonly engine: Engine;
   private readonly incidents: Incidents;
-  private readonly rules: Rules;
+  private readonly rules: PlacementRuleTracker;
   /** The start of each rule's latest violation in seconds, or `NEVER` if the rule has not been violated. */
   private readonly since: Float64Array;
   /**

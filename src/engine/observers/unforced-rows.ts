@@ -7,7 +7,7 @@ import { ColumnLog } from "../../tables/column-log.ts";
 import { UNFORCED } from "../../tables/tables.ts";
 import type { CurrentSamplePath } from "../state/path.ts";
 
-export class UnforcedRows {
+export class NominalPathOutageLog {
   readonly rows = new ColumnLog(UNFORCED);
   private readonly path: CurrentSamplePath;
 

@@ -4,7 +4,7 @@
  * own random numbers, so model variants are compared under the same failures (common random numbers).
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
-import { DIMENSIONS, type LowDiscrepancySequence, weylElement } from "./low-discrepancy-sequence.ts";
+import { type LowDiscrepancySequence, SEQUENCE_DIMENSIONS, weylElement } from "./low-discrepancy-sequence.ts";
 import { BRANCHES_PER_HALVING } from "./tuning.ts";
 
 export class BranchCountdowns {
@@ -48,9 +48,9 @@ export class BranchCountdowns {
    * already be seeded for that path.
    */
   restart(stream: number, isBranch: boolean): void {
-    this.untilNext[stream] = this.sequence.draw(stream, DIMENSIONS.timing);
-    this.memberOffsets[stream] = this.sequence.draw(stream, DIMENSIONS.member);
-    this.repairOffsets[stream] = this.sequence.draw(stream, DIMENSIONS.repair);
+    this.untilNext[stream] = this.sequence.draw(stream, SEQUENCE_DIMENSIONS.timing);
+    this.memberOffsets[stream] = this.sequence.draw(stream, SEQUENCE_DIMENSIONS.member);
+    this.repairOffsets[stream] = this.sequence.draw(stream, SEQUENCE_DIMENSIONS.repair);
     this.counts[stream] = 0;
     this.untilHalved[stream] = isBranch ? BRANCHES_PER_HALVING : Infinity;
     this.scales[stream] = 1;
@@ -92,13 +92,13 @@ export class BranchCountdowns {
 
   /** Returns the number in [0, 1) that picks the failing member in the branch that is due. */
   memberDraw(stream: number): number {
-    return weylElement(this.memberOffsets[stream], this.counts[stream], DIMENSIONS.member);
+    return weylElement(this.memberOffsets[stream], this.counts[stream], SEQUENCE_DIMENSIONS.member);
   }
 
   /** Counts the branch that is due as started, and returns the number in [0, 1) for its repair time. */
   take(stream: number): number {
     this.untilNext[stream]++;
-    return weylElement(this.repairOffsets[stream], this.counts[stream]++, DIMENSIONS.repair);
+    return weylElement(this.repairOffsets[stream], this.counts[stream]++, SEQUENCE_DIMENSIONS.repair);
   }
 
   private halve(stream: number): void {

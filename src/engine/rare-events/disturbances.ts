@@ -4,7 +4,13 @@
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
 import type { SourceClass } from "./source-classes.ts";
-import { IN_MAINTENANCE, type Strata, stratumAfter, stratumAtLevel, UNDISTURBED } from "./strata.ts";
+import {
+  IN_MAINTENANCE,
+  type Strata,
+  stratumForFailureCount,
+  stratumForMissingCopies,
+  UNDISTURBED,
+} from "./strata.ts";
 import { BACKGROUND_RATE_RATIO } from "./tuning.ts";
 
 export class ActiveFailureCounts {
@@ -52,7 +58,8 @@ export class ActiveFailureCounts {
 
   stratumOf(clock: number): number {
     if (this.failures[clock] === 0) return this.scheduled[clock] > 0 ? IN_MAINTENANCE : UNDISTURBED;
-    if (this.copyLevel[0] > 0) return stratumAtLevel(this.copyLevel[0], this.firstClass[clock], this.strata);
-    return stratumAfter(this.failures[clock], this.firstClass[clock], this.strata);
+    if (this.copyLevel[0] > 0)
+      return stratumForMissingCopies(this.copyLevel[0], this.firstClass[clock], this.strata);
+    return stratumForFailureCount(this.failures[clock], this.firstClass[clock], this.strata);
   }
 }

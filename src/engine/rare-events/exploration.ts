@@ -3,7 +3,7 @@
  * take several rare failures in a row, so a pilot run sees it only if it injects each of them on purpose.
  */
 import type { Model } from "../../model/model.ts";
-import { SourceNumbers } from "../../model/source-numbers.ts";
+import { FailureSourceNumbers } from "../../model/source-numbers.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
 import type { SourceClass } from "./source-classes.ts";
 import {
@@ -12,11 +12,11 @@ import {
   hasMissingCopies,
   IN_MAINTENANCE,
   type Strata,
-  stratumAfter,
   stratumCount,
   stratumDepth,
+  stratumForFailureCount,
 } from "./strata.ts";
-import { BRANCHES_MIN, MAX_OVERSAMPLING } from "./tuning.ts";
+import { EXPLORATION_BRANCHES_MIN, MAX_OVERSAMPLING } from "./tuning.ts";
 
 /** The cells of a plan. A cell pairs a stratum with a class of failures. */
 interface PlanCells {
@@ -33,8 +33,8 @@ interface PlanCells {
 }
 
 /** Returns, for each failure class in `sources`, whether any of its members can destroy disks. */
-export function destructiveClasses(model: Model, sources: readonly SourceClass[]): boolean[] {
-  const { firstCommonCause, firstDiskLoss, firstBadChange } = new SourceNumbers(model);
+export function diskDestroyingClassFlags(model: Model, sources: readonly SourceClass[]): boolean[] {
+  const { firstCommonCause, firstDiskLoss, firstBadChange } = new FailureSourceNumbers(model);
   const destroys = (process: number): boolean => model.processes[process].diskLoss > 0;
   const isDestructive = (source: number): boolean => {
     if (source < firstCommonCause) return destroys(source);
@@ -100,9 +100,13 @@ function pooledShares({ strata, expected, cost }: PlanCells, events: number): Fl
   const pooledCellOf = (cell: number): number => {
     const stratum = Math.floor(cell / classes);
     if (stratum < FIRST_FAILURE_STRATUM) return cell;
-    const pooled = stratumAfter(stratumDepth(stratum, strata), firstFailureClassOf(stratum, strata), {
-      classes,
-    });
+    const pooled = stratumForFailureCount(
+      stratumDepth(stratum, strata),
+      firstFailureClassOf(stratum, strata),
+      {
+        classes,
+      },
+    );
     return pooled * classes + (cell % classes);
   };
   const pooled = new Float64Array(stratumCount({ classes }) * classes);
@@ -118,7 +122,7 @@ function pooledShares({ strata, expected, cost }: PlanCells, events: number): Fl
 }
 
 /**
- * Returns the cells in `candidates` that a budget of `events` can explore at `BRANCHES_MIN` branches each.
+ * Returns the cells in `candidates` that a budget of `events` can explore at `EXPLORATION_BRANCHES_MIN` branches each.
  * Cells are added one whole depth (see `stratumDepth`) at a time, and those of depth 0 are always included.
  */
 function affordable(candidates: readonly number[], { strata, cost }: PlanCells, events: number): number[] {
@@ -126,7 +130,7 @@ function affordable(candidates: readonly number[], { strata, cost }: PlanCells, 
   let chosen = candidates.filter((cell) => depthOf(cell) === 0);
   for (let depth = 1; chosen.length < candidates.length; depth++) {
     const deeper = candidates.filter((cell) => depthOf(cell) <= depth);
-    if (BRANCHES_MIN * deeper.reduce((sum, cell) => sum + cost[cell], 0) > events) break;
+    if (EXPLORATION_BRANCHES_MIN * deeper.reduce((sum, cell) => sum + cost[cell], 0) > events) break;
     chosen = deeper;
   }
   return chosen;
@@ -141,7 +145,7 @@ export function exploresNewStratum(pilot: PilotStatistics, frequencies: Float64A
   for (let first = FIRST_FAILURE_STRATUM * classes; first < exposure.length; first += classes) {
     const isNew = branches.subarray(first, first + classes).every((count) => count === 0);
     const isPlanned = (seconds: number, i: number): boolean =>
-      seconds * frequencies[first + i] >= BRANCHES_MIN * replications;
+      seconds * frequencies[first + i] >= EXPLORATION_BRANCHES_MIN * replications;
     if (isNew && exposure.subarray(first, first + classes).some(isPlanned)) return true;
   }
   return false;

@@ -20,7 +20,7 @@ export interface ResidualDegradation {
 }
 
 /** Checks whether the branches of one replication leave services degraded a day after they end. */
-export class LookAhead {
+export class DegradationLookAhead {
   /** For each service, the total weight of the branches that left it degraded. */
   readonly leftDegraded: Float64Array;
   private readonly simulation: Simulation;

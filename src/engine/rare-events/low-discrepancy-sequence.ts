@@ -17,10 +17,10 @@ import type { BranchStream } from "./branch-streams.ts";
  * - `member`: the component that fails, such as one of several identical hosts.
  * - `repair`: the repair time.
  */
-export const DIMENSIONS = { timing: 0, member: 1, repair: 2 };
+export const SEQUENCE_DIMENSIONS = { timing: 0, member: 1, repair: 2 };
 
 /**
- * The step sizes of the quasi-random (Weyl) sequences, one per entry of `DIMENSIONS` (timing, failing member
+ * The step sizes of the quasi-random (Weyl) sequences, one per entry of `SEQUENCE_DIMENSIONS` (timing, failing member
  * and repair time). The nth injected failure of a class uses the number (start + n * step) mod 1. Square
  * roots of distinct primes are rationally independent, which keeps the sequences uncorrelated.
  */
@@ -68,7 +68,7 @@ export class LowDiscrepancySequence {
 
   /**
    * Draws the starting value, in [0, 1), of one quasi-random sequence for `branchStream`.
-   * `dimension` says what the sequence chooses for injected failures (see `DIMENSIONS`). Each call consumes a
+   * `dimension` says what the sequence chooses for injected failures (see `SEQUENCE_DIMENSIONS`). Each call consumes a
    * random number, so always call it in the same order: timing, member, repair.
    */
   draw(branchStream: number, dimension: number): number {

@@ -2,7 +2,7 @@
  * Measures how close the services that have a primary are to losing data. Importance sampling uses the result
  * to choose the stratum (strata.ts).
  */
-import type { DataServices } from "../mechanisms/failover/data-services.ts";
+import type { ServiceDataRoles } from "../mechanisms/failover/data-services.ts";
 import type { PrimaryRole } from "../mechanisms/failover/role.ts";
 import { missingCopiesRank } from "./strata.ts";
 import { COPY_TRACKED_SERVICES_MAX } from "./tuning.ts";
@@ -10,7 +10,7 @@ import { COPY_TRACKED_SERVICES_MAX } from "./tuning.ts";
 export class MissingCopies {
   private readonly roles: readonly PrimaryRole[];
 
-  constructor(data: DataServices | undefined) {
+  constructor(data: ServiceDataRoles | undefined) {
     this.roles = (data?.roles ?? [])
       .filter(({ copies }) => copies.members.length > 1)
       .slice(0, COPY_TRACKED_SERVICES_MAX);

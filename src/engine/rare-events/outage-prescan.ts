@@ -14,7 +14,7 @@ import type { BranchPoint } from "./branch-path.ts";
 import {
   type BranchPlan,
   branchCostsInEvents,
-  firstPlan,
+  initialBranchPlan,
   overheadInEvents,
   relativeEventCost,
 } from "./branch-plan.ts";
@@ -25,7 +25,7 @@ import type { SourceClass } from "./source-classes.ts";
 import { FIRST_FAILURE_STRATUM, UNDISTURBED } from "./strata.ts";
 import { DEFAULT_BRANCH_EVENTS, OUTAGE_PRESCAN } from "./tuning.ts";
 import { expectedFailures, timedSources } from "./unforced-classes.ts";
-import { meanDrawFigure, rareFailuresOnDemand } from "./unforced-effects.ts";
+import { meanDrawTallyField, rareFailuresOnDemand } from "./unforced-effects.ts";
 
 /** An outage that followed forced failures in a prescan. */
 export interface PrescannedOutage {
@@ -34,7 +34,7 @@ export interface PrescannedOutage {
   readonly seconds: number;
   /** The expected number of such outages per replication. */
   readonly weight: number;
-  /** The sources of the forced failures that led to the outage, as indices defined by `SourceNumbers`. */
+  /** The sources of the forced failures that led to the outage, as indices defined by `FailureSourceNumbers`. */
   readonly sources: readonly number[];
 }
 
@@ -128,7 +128,7 @@ class Prescan {
   private singlesPlan(): BranchPlan {
     const { classes } = this.simulation;
     const { instances, horizon } = this.structure;
-    const plan = firstPlan(classes, this.structure);
+    const plan = initialBranchPlan(classes, this.structure);
     const share = this.budget / OUTAGE_PRESCAN.rounds / classes.length;
     classes.forEach((sourceClass, i) => {
       // The failure of a shared component can take down all instances that depend on it, so the cost grows
@@ -175,7 +175,7 @@ class Prescan {
       while (samples.length < OUTAGE_PRESCAN.rounds && this.canRepeat(round)) {
         const { outages, statistics } = this.simulate(plan, { raised });
         const [usual, added] = (["weighted", "added"] as const).map((figure) =>
-          meanDrawFigure([statistics.probed!], raised.kind, figure),
+          meanDrawTallyField([statistics.probed!], raised.kind, figure),
         );
         samples.push(added > 0 ? scaled(outages, usual / (usual + added)) : []);
       }

@@ -11,17 +11,17 @@ import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import {
   type BranchPlan,
   branchingVariances,
-  firstPlan,
-  nextPlan,
+  initialBranchPlan,
+  planFromPilotStatistics,
   relativeEventCost,
-  type Safeguards,
+  type SafeguardBudgetShares,
   scalePlan,
 } from "./branch-plan.ts";
-import { destructiveClasses, exploresNewStratum } from "./exploration.ts";
+import { diskDestroyingClassFlags, exploresNewStratum } from "./exploration.ts";
 import {
   addPilotStatistics,
   hasRareOutages,
-  isMostlyBroken,
+  isFailureUsuallyInProgress,
   type PilotStatistics,
   pilotStatisticsFor,
 } from "./pilot-statistics.ts";
@@ -30,20 +30,20 @@ import { pilotFocusedOn, similarServices, withGroupMeans } from "./similar-servi
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
 import {
   BRANCH_EVENT_BUDGET,
+  BRANCH_FRACTION_CANDIDATE_COUNT,
   BRANCHES_AFTER_FIRST_ROUND,
-  CANDIDATE_FRACTIONS,
   COPY_COST_IN_EVENTS,
+  DEEP_EXPLORATION_ROUNDS,
   EARLY_SAFEGUARDS,
-  EXTRA_PILOT_ROUNDS,
   FINAL_SAFEGUARDS,
   LARGE_MODEL_EVENTS,
   LATE_SAFEGUARDS,
-  MEASURING_REPLICATIONS_MIN,
-  NEGLIGIBLE_SHARE,
+  NEGLIGIBLE_PLACEMENT_SHARE,
   PILOT_EXTENSION,
   PILOT_ROUND_REPLICATIONS,
   PILOT_STOPPING_LIMITS,
   UNLUCKY_PLACEMENTS_PER_RUN,
+  VARIANCE_REPLICATIONS_MIN,
   VARIANCE_ROUND,
 } from "./tuning.ts";
 import type { UnluckyPlacements } from "./unlucky-placements.ts";
@@ -73,7 +73,7 @@ export class PilotPlanner {
   private readonly focus: readonly number[] | undefined;
   private readonly goal: PlanGoal;
   private readonly hasPrior: boolean;
-  private explorationsLeft = EXTRA_PILOT_ROUNDS.rounds;
+  private explorationsLeft = DEEP_EXPLORATION_ROUNDS.rounds;
   private extensionsLeft = PILOT_EXTENSION.rounds;
   /** The number of events that each replication may spend on branches in the most recently planned round. */
   private roundEvents = 0;
@@ -102,8 +102,8 @@ export class PilotPlanner {
     this.statistics = pilotStatisticsFor(model, this.sources.length);
     this.hasPrior = prior !== undefined;
     this.branchFraction = prior?.branchFraction ?? 1;
-    this.plan = prior?.plan ?? firstPlan(this.sources, model);
-    this.destructive = destructiveClasses(model, this.sources);
+    this.plan = prior?.plan ?? initialBranchPlan(this.sources, model);
+    this.destructive = diskDestroyingClassFlags(model, this.sources);
     this.similar = similarServices(model);
     const rounds = this.statistics.isDeep ? PILOT_ROUND_REPLICATIONS.deep : PILOT_ROUND_REPLICATIONS.usual;
     this.roundsLeft = this.hasPrior ? rounds.slice(-1) : rounds;
@@ -120,7 +120,7 @@ export class PilotPlanner {
   }
 
   get isMostlyBroken(): boolean {
-    return isMostlyBroken(this.statistics, this.model.horizon);
+    return isFailureUsuallyInProgress(this.statistics, this.model.horizon);
   }
 
   /**
@@ -165,8 +165,8 @@ export class PilotPlanner {
       this.roundEvents = pooled.isDeep ? full : Math.min(full, Math.max(nominalEvents, this.firstEvents()));
       if (!pooled.isDeep && !this.hasPrior) this.roundsLeft = rounds.slice(1);
     }
-    const planWith = (events: number, safeguards: Safeguards): BranchPlan =>
-      nextPlan(this.sources, pooled, events, safeguards, this.destructive);
+    const planWith = (events: number, safeguards: SafeguardBudgetShares): BranchPlan =>
+      planFromPilotStatistics(this.sources, pooled, events, safeguards, this.destructive);
     if (this.roundsLeft.length > 0) {
       this.plan = planWith(this.roundEvents, EARLY_SAFEGUARDS);
       if (this.roundsLeft.length === 1) this.addExploration(pooled);
@@ -216,7 +216,7 @@ export class PilotPlanner {
     if (!pooled.isDeep || this.explorationsLeft === 0 || !exploresNewStratum(pooled, this.plan.frequencies))
       return;
     this.explorationsLeft--;
-    this.roundsLeft = [EXTRA_PILOT_ROUNDS.replications, ...this.roundsLeft];
+    this.roundsLeft = [DEEP_EXPLORATION_ROUNDS.replications, ...this.roundsLeft];
   }
 
   /**
@@ -269,7 +269,7 @@ export class PilotPlanner {
     return this.unlucky.flatMap(({ service, probability, statistics }) => {
       const usual = this.statistics.totals[service] / this.statistics.replications;
       const added = probability * (statistics.totals[service] / statistics.replications - usual);
-      if (!(added > NEGLIGIBLE_SHARE * usual)) return [];
+      if (!(added > NEGLIGIBLE_PLACEMENT_SHARE * usual)) return [];
       const share = added / (usual + added);
       return [{ service, probability, variance: (share * share * (1 - probability)) / probability }];
     });
@@ -304,7 +304,7 @@ export class PilotPlanner {
     // pilot understates their variance. Nor is it reduced after a round that is too small to measure any
     // variance.
     const firstRecovery = STATISTICS_PER_SERVICE * this.model.services.length;
-    const firstUnknown = round.length < MEASURING_REPLICATIONS_MIN ? 0 : firstRecovery;
+    const firstUnknown = round.length < VARIANCE_REPLICATIONS_MIN ? 0 : firstRecovery;
     this.branchFraction = bestBranchFraction(
       round,
       variances(this.plan)
@@ -355,7 +355,7 @@ export function bestBranchFraction(
   const effort = (fraction: number) =>
     (nominalEvents + branchEvents * fraction) *
     Math.max(...planned.map((variance, statistic) => remaining[statistic] + variance / fraction));
-  const fractions = Array.from({ length: CANDIDATE_FRACTIONS }, (_, halvings) => 0.5 ** halvings);
+  const fractions = Array.from({ length: BRANCH_FRACTION_CANDIDATE_COUNT }, (_, halvings) => 0.5 ** halvings);
   return fractions.reduce((best, fraction) => (effort(fraction) < effort(best) ? fraction : best));
 }
 

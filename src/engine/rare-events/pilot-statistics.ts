@@ -100,7 +100,7 @@ export function pilotStatisticsFor(model: Model, classes: number): PilotStatisti
  * Returns whether at least one failure was in progress for more than half of the simulated time of the pilot,
  * the preliminary run that tunes importance sampling. `horizon` is the length of one replication in seconds.
  */
-export function isMostlyBroken(
+export function isFailureUsuallyInProgress(
   { classes, exposure, replications }: PilotStatistics,
   horizon: number,
 ): boolean {

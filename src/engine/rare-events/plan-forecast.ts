@@ -19,9 +19,9 @@ import {
   BRANCH_EVENTS_MIN,
   DEFAULT_TARGET_VARIANCE,
   PLAN_SCALE_DOWN_LIMITS,
+  PLAN_SCALE_DOWN_STEP,
+  RELAXED_BRANCH_COST_SHARE_MIN,
   REPLICATIONS_MIN,
-  SCALE_STEP,
-  SMALL_BRANCH_SHARE,
   SWEEP_TARGET_VARIANCE,
   SYSTEMATIC_SAMPLING_GAIN,
 } from "./tuning.ts";
@@ -156,7 +156,7 @@ export class PlanForecast {
    * efficient.
    */
   scaleOf(plan: BranchPlan): number {
-    const share = this.isNegligible || this.isCoarse ? SMALL_BRANCH_SHARE : 1;
+    const share = this.isNegligible || this.isCoarse ? RELAXED_BRANCH_COST_SHARE_MIN : 1;
     const least = Math.max(BRANCH_EVENTS_MIN, share * this.nominalEvents) / this.branchEvents(plan);
     const most =
       this.model.unknowns === undefined
@@ -165,7 +165,7 @@ export class PlanForecast {
     const limit = this.isCoarse ? REPLICATIONS_MIN * SWEEP_TARGET_VARIANCE : most * DEFAULT_TARGET_VARIANCE;
     let cheapest = this.runEvents(plan);
     let scale = 1;
-    for (let next = SCALE_STEP; next >= least; next *= SCALE_STEP) {
+    for (let next = PLAN_SCALE_DOWN_STEP; next >= least; next *= PLAN_SCALE_DOWN_STEP) {
       const smaller = scalePlan(plan, next);
       const cost = this.runEvents(smaller);
       if (this.variance(smaller) > limit || cost > PLAN_SCALE_DOWN_LIMITS.cost * cheapest) break;

@@ -9,7 +9,7 @@ import { momentsOf, variance } from "../../statistics/moments.ts";
 import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import { pickMemberByRate } from "./branch-streams.ts";
 import type { LastingEffect } from "./lasting-effects.ts";
-import { DIMENSIONS, weylElement } from "./low-discrepancy-sequence.ts";
+import { SEQUENCE_DIMENSIONS, weylElement } from "./low-discrepancy-sequence.ts";
 import { sectorsOf, sectorsOfSources } from "./sectors.ts";
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
 import {
@@ -77,12 +77,15 @@ export function probedFailure(
   index: number,
 ): NonNullable<Probe["failure"]> {
   return {
-    source: pickMemberByRate(sourceClass, weylElement(PROBE_SEQUENCE_START, index, DIMENSIONS.member)),
+    source: pickMemberByRate(
+      sourceClass,
+      weylElement(PROBE_SEQUENCE_START, index, SEQUENCE_DIMENSIONS.member),
+    ),
     time:
       warmUp +
       PROBE_INJECTION_TIME_SHARE *
         (horizon - warmUp) *
-        weylElement(PROBE_SEQUENCE_START, index, DIMENSIONS.repair),
+        weylElement(PROBE_SEQUENCE_START, index, SEQUENCE_DIMENSIONS.repair),
   };
 }
 

@@ -1,7 +1,7 @@
 /** Finds the causes whose failures are spaced more evenly than a Poisson process. */
 
 import { type Distribution, EXPONENTIAL, isNever } from "../../kernel/distributions.ts";
-import { chanceWithin } from "../../kernel/hazard.ts";
+import { cumulativeProbability } from "../../kernel/hazard.ts";
 import { plannedCauses, scriptedCauses } from "../../model/causes/planned-work.ts";
 import type { Model } from "../../model/model.ts";
 import { YEAR } from "../../text/units.ts";
@@ -18,7 +18,9 @@ export function nonPoissonFailureChances(model: Model): number[] {
     chances[cause] = Math.max(chances[cause] ?? 0, chance);
   };
   const chanceOf = (lifetime: Distribution): number =>
-    lifetime.kind === EXPONENTIAL || isNever(lifetime) ? 0 : chanceWithin(lifetime, Math.max(YEAR, horizon));
+    lifetime.kind === EXPONENTIAL || isNever(lifetime)
+      ? 0
+      : cumulativeProbability(lifetime, Math.max(YEAR, horizon));
   // If the hazard depends on age, failures within one year still form a Poisson process, but its rate differs
   // between years.
   for (const { cause, lifetime, age } of processes)

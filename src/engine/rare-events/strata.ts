@@ -83,7 +83,7 @@ export function translateStratum(
 }
 
 /** Returns the stratum in which `failures` failures are in progress, the first of them of class `first`. */
-export function stratumAfter(failures: number, first: number, { classes, isDeep }: Strata): number {
+export function stratumForFailureCount(failures: number, first: number, { classes, isDeep }: Strata): number {
   const more = Math.min(failures, MAX_FAILURES) - 1;
   return FIRST_FAILURE_STRATUM + (isDeep || more === 0 ? more * classes + first : classes + more - 1);
 }
@@ -107,7 +107,7 @@ export function missingCopiesRank(missing: number, empty: number): number {
 }
 
 /** Returns the deep stratum for a `missingCopiesRank` above 0, after a first failure of the class `first`. */
-export function stratumAtLevel(level: number, first: number, { classes }: Strata): number {
+export function stratumForMissingCopies(level: number, first: number, { classes }: Strata): number {
   return FIRST_FAILURE_STRATUM + (MAX_FAILURES + level - 1) * classes + first;
 }
 

@@ -3,7 +3,7 @@
  * instances, and forcing all of them would nest branches deeply, although stuck starts among so many are
  * common anyway.
  */
-import { stuckChance } from "../../model/instances.ts";
+import { stuckStartChance } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { sectorsOf } from "./sectors.ts";
 import { EXPECTED_STUCK_STARTS_MAX } from "./tuning.ts";
@@ -29,7 +29,7 @@ export function forcedStuckChances(model: Model, ofTimeout = false): number[] {
   const { count, ofPart } = sectorsOf(model);
   const expected = new Float64Array(count);
   const chanceOf = (instance: number): number =>
-    stuckChance(groups[instances[instance].group].startFailures, ofTimeout);
+    stuckStartChance(groups[instances[instance].group].startFailures, ofTimeout);
   for (const set of [...needed, ...nested].sort((a, b) => a.length - b.length)) {
     const added = set.filter((instance) => chances[instance] === 0);
     if (added.length === 0) continue;

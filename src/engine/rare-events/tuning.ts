@@ -26,7 +26,7 @@ export const MAX_BRANCHES_PER_DEMAND = 4;
  * The limit is above 1 because forced failures are evenly spaced, so they give less variance than the same
  * number of natural ones.
  */
-export const MAX_WEIGHT_RATIO = 2;
+export const NATURAL_PER_FORCED_FAILURE_MAX = 2;
 /**
  * How many branches a replication starts before any pilot run has provided data. A branch is a copy of the
  * simulation in which importance sampling injects an extra failure.
@@ -36,7 +36,7 @@ export const INITIAL_BRANCHES = 300;
  * The number of sectors that `INITIAL_BRANCHES` is meant to cover. A model with more sectors gets
  * proportionally more initial branches.
  */
-export const SECTORS_PER_INITIAL_SHARE = 8;
+export const INITIAL_PLAN_BASE_SECTORS = 8;
 /**
  * The assumed number of events needed to simulate the consequences of one failure that importance sampling
  * injects. It is used for types of failure that no pilot run has measured.
@@ -139,9 +139,9 @@ export const BACKGROUND_RATE_RATIO = 10;
 
 // episodes.ts
 /** The maximum number of incidents tracked per episode. Further incidents do not delay its end. */
-export const INCIDENTS_MAX = 16;
+export const INCIDENTS_PER_EPISODE_MAX = 16;
 /** How long to wait before polling `isSettled` again, as a fraction of the time since the first failure. */
-export const POLL_FRACTION = 0.1;
+export const POLL_DELAY_EPISODE_FRACTION = 0.1;
 /** The minimum delay until `isSettled` is polled again, in seconds. */
 export const MIN_POLL_SECONDS = 60;
 
@@ -157,7 +157,7 @@ export const MAX_OVERSAMPLING = 1e6;
  * failure class. With fewer, the pilot cannot measure the states that follow, and the run would start bursts
  * of branches in them.
  */
-export const BRANCHES_MIN = 0.5;
+export const EXPLORATION_BRANCHES_MIN = 0.5;
 
 // lasting-effects.ts
 /** An effect is negligible below this share of the service's downtime or degraded time. */
@@ -228,7 +228,7 @@ export const PILOT_STOPPING_LIMITS = { variance: 0.05, doubt: 0.3 };
  * round reaches one more simultaneous failure. They stop after `rounds` rounds, or once the plan would
  * explore no new stratum.
  */
-export const EXTRA_PILOT_ROUNDS = { replications: 2, rounds: 4 };
+export const DEEP_EXPLORATION_ROUNDS = { replications: 2, rounds: 4 };
 /**
  * The full budget for the branches of a replication: `least` events of a small model, or `perNominalEvent`
  * times the cost of the nominal path if that is more. Branches within a replication are evenly spaced, so
@@ -236,7 +236,7 @@ export const EXTRA_PILOT_ROUNDS = { replications: 2, rounds: 4 };
  */
 export const BRANCH_EVENT_BUDGET = { least: 50_000, perNominalEvent: 2 };
 /**
- * The shares of the budget that guard against harmful failures that the pilot has missed (see `Safeguards`).
+ * The shares of the budget that guard against harmful failures that the pilot has missed (see `SafeguardBudgetShares`).
  * `EARLY_SAFEGUARDS` applies to the pilot's initial rounds, `LATE_SAFEGUARDS` to the rounds that
  * `PILOT_EXTENSION` adds, and `FINAL_SAFEGUARDS` to the final plan.
  */
@@ -257,12 +257,12 @@ export const VARIANCE_ROUND = { replications: 48, fraction: 1 / 32, maxCost: 6 }
  */
 export const UNLUCKY_PLACEMENTS_PER_RUN = 10;
 /** The fewest replications from which the variance between replications is estimated. */
-export const MEASURING_REPLICATIONS_MIN = 12;
+export const VARIANCE_REPLICATIONS_MIN = 12;
 /**
  * How many scale factors (1, 1/2 and so on down to 1/32) are tried when deciding whether importance sampling
  * should inject fewer failures than planned.
  */
-export const CANDIDATE_FRACTIONS = 6;
+export const BRANCH_FRACTION_CANDIDATE_COUNT = 6;
 
 // pilot-statistics.ts
 /** A service's outages count as rare if their mean number per replication is below this limit. */
@@ -279,7 +279,7 @@ export const SWEEP_TARGET_VARIANCE = 4 * DEFAULT_TARGET_VARIANCE;
  * The largest fraction of the full branch budget (`BRANCH_EVENT_BUDGET`) that the plan for one design of a
  * sweep may use.
  */
-export const COARSE_BUDGET_SHARE = 0.4;
+export const SWEEP_BRANCH_BUDGET_SHARE = 0.4;
 /**
  * The assumed factor by which systematic (evenly spaced) sampling reduces the variance. The predicted
  * variance assumes independent samples, so it is divided by this factor. Measured factors on the bundled
@@ -302,9 +302,9 @@ export const BRANCH_EVENTS_MIN = 2000;
  * The lowest cost to which a replication's branches are scaled down, as a fraction of the cost of its nominal
  * path. It applies in a sweep or when the downtime is negligible. Otherwise the fraction is 1.
  */
-export const SMALL_BRANCH_SHARE = 0.5;
+export const RELAXED_BRANCH_COST_SHARE_MIN = 0.5;
 /** The factor by which a plan shrinks at each step of the search for its size. */
-export const SCALE_STEP = 0.8;
+export const PLAN_SCALE_DOWN_STEP = 0.8;
 
 // probes.ts
 /**
@@ -403,9 +403,9 @@ export const PLACEMENT_SCREENING_LIMITS = {
  */
 export const COMMON_PLACEMENT_PROBABILITY = 1 / 6;
 /** The rarest placements are ignored if together they account for less than this share of the downtime. */
-export const NEGLIGIBLE_SHARE = 0.02;
+export const NEGLIGIBLE_PLACEMENT_SHARE = 0.02;
 /** The pilot run examines the unlucky placements of at most this many services. */
-export const MAX_SERVICES = 3;
+export const UNLUCKY_PLACEMENT_SERVICES_MAX = 3;
 /** The number of unlucky placements that the pilot run simulates for each of those services. */
 export const UNLUCKY_PLACEMENT_EXAMPLES = 3;
 

@@ -1,17 +1,17 @@
 /** Lists the timed failures that importance sampling cannot force, with their expected numbers. */
 import { cumulativeHazard, type Distribution, FIXED, isNever, mean } from "../../kernel/distributions.ts";
-import { chanceWithin } from "../../kernel/hazard.ts";
+import { cumulativeProbability } from "../../kernel/hazard.ts";
 import type { FailureProcess } from "../../model/failures.ts";
 import type { Model } from "../../model/model.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { kindsOfHosts, maskNumbersInName, sourceClasses } from "./source-classes.ts";
+import { hostClassLabels, maskNumbersInName, sourceClasses } from "./source-classes.ts";
 import { RARE_MEMBER_RATIO } from "./tuning.ts";
 
 /** Similar failure modes or common causes that occur only at their natural rate. */
 export interface UnforcedClass {
   /** The root cause, as reports name it. */
   readonly name: string;
-  /** The failure sources in this class, as indices defined by `SourceNumbers`. */
+  /** The failure sources in this class, as indices defined by `FailureSourceNumbers`. */
   readonly members: readonly number[];
   /** The expected number of failures of all members per replication. */
   readonly failures: number;
@@ -36,7 +36,7 @@ export function unforcedClasses(model: Model): readonly UnforcedClass[] {
 
 /**
  * Returns the failure processes of `model`, followed by its common causes converted to the same type. The
- * indices match `SourceNumbers`.
+ * indices match `FailureSourceNumbers`.
  */
 export function timedSources({ processes, commonCauses }: Model): FailureProcess[] {
   const shared = commonCauses.map(({ name, cause, interval, jointFailure, processes: [first] }) => ({
@@ -50,7 +50,7 @@ export function timedSources({ processes, commonCauses }: Model): FailureProcess
 function classify(model: Model): UnforcedClass[] {
   const { causes, horizon } = model;
   const forced = new Set(sourceClasses(model).flatMap(({ members }) => members));
-  const kinds = kindsOfHosts(model);
+  const kinds = hostClassLabels(model);
   const sources = timedSources(model).flatMap((process, source) => {
     const { name, owner, subject, cause, lifetime, aged, repair, noticed, tested = 0 } = process;
     // A failure with a fixed lifetime is not random: it occurs in every replication or in none.
@@ -77,7 +77,8 @@ export function expectedFailures(model: Model, process: FailureProcess): number 
   const { lifetime, aged, age } = process;
   if (age !== undefined) return cumulativeHazard(lifetime, age, age + model.horizon);
   const period = Math.min(model.horizon, renewalPeriod(model, process));
-  const first = aged === undefined ? chanceWithin(lifetime, period) : chanceOfBoth(lifetime, aged, period);
+  const first =
+    aged === undefined ? cumulativeProbability(lifetime, period) : chanceOfBoth(lifetime, aged, period);
   // Estimate the failures per period as the geometric series `first / (1 - first)`, since each further
   // failure is at most as likely as the first. Cap that at the long-run count from the mean lifetime, or at 1
   // if that count is lower.
@@ -100,8 +101,8 @@ function renewalPeriod({ changes }: Model, { renewed, owner, subject }: FailureP
 function chanceOfBoth(first: Distribution, second: Distribution, limit: number): number {
   let [sum, before] = [0, 0];
   for (let step = 1; step <= STEPS; step++) {
-    const upTo = chanceWithin(first, (limit * step) / STEPS);
-    sum += (upTo - before) * chanceWithin(second, limit * (1 - (step - 0.5) / STEPS));
+    const upTo = cumulativeProbability(first, (limit * step) / STEPS);
+    sum += (upTo - before) * cumulativeProbability(second, limit * (1 - (step - 0.5) / STEPS));
     before = upTo;
   }
   return Math.min(1, sum);

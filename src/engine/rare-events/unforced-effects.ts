@@ -21,7 +21,7 @@ type UnforcedSource = Pick<LastingEffect, "unforced" | "failures" | "oversamplin
  * A kind of failure on demand that a short run may not see, with the factor on its probability that makes it
  * occur in a probe.
  */
-export interface RareDraw {
+export interface RareFailureOnDemand {
   readonly source: UnforcedSource;
   readonly raised: RaisedChance;
 }
@@ -30,7 +30,7 @@ export interface RareDraw {
  * Returns the mean, over the probe `outcomes`, of the `DrawTally` field `figure` for one `kind` of failure on
  * demand.
  */
-export function meanDrawFigure(
+export function meanDrawTallyField(
   outcomes: readonly ProbeOutcome[],
   kind: string,
   figure: Exclude<keyof DrawTally, "name">,
@@ -42,11 +42,14 @@ export function meanDrawFigure(
  * Returns the kinds of unforced failure on demand in `baselines` that a short run may not see. `share` is the
  * fraction of a regular replication's branches that each baseline ran.
  */
-export function rareFailuresOnDemand(baselines: readonly ProbeOutcome[], share: number): RareDraw[] {
+export function rareFailuresOnDemand(
+  baselines: readonly ProbeOutcome[],
+  share: number,
+): RareFailureOnDemand[] {
   const kinds = new Map(baselines.flatMap(({ draws = [] }) => [...draws]));
   return [...kinds].flatMap(([kind, { name }]) => {
     const [nominal, branched, failures] = (["nominal", "branched", "weighted"] as const).map((figure) =>
-      meanDrawFigure(baselines, kind, figure),
+      meanDrawTallyField(baselines, kind, figure),
     );
     const simulated = nominal + branched / share;
     if (simulated >= RARE_FAILURES_PER_REPLICATION || failures === 0) return [];

@@ -8,10 +8,10 @@ import { Simulation } from "../simulation.ts";
 import { PlacementExposure } from "./placement-exposure.ts";
 import {
   COMMON_PLACEMENT_PROBABILITY,
-  MAX_SERVICES,
-  NEGLIGIBLE_SHARE,
+  NEGLIGIBLE_PLACEMENT_SHARE,
   PLACEMENT_SCREENING_LIMITS,
   UNLUCKY_PLACEMENT_EXAMPLES,
+  UNLUCKY_PLACEMENT_SERVICES_MAX,
 } from "./tuning.ts";
 
 /**
@@ -30,7 +30,7 @@ export interface UnluckyPlacements {
 }
 
 /**
- * Returns the unlucky placements of up to `MAX_SERVICES` services, choosing the services whose unlucky
+ * Returns the unlucky placements of up to `UNLUCKY_PLACEMENT_SERVICES_MAX` services, choosing the services whose unlucky
  * placements are rarest.
  */
 export function unluckyPlacements(model: Model): UnluckyPlacements[] {
@@ -59,7 +59,7 @@ export function unluckyPlacements(model: Model): UnluckyPlacements[] {
         : [];
     })
     .sort((a, b) => a.probability - b.probability)
-    .slice(0, MAX_SERVICES);
+    .slice(0, UNLUCKY_PLACEMENT_SERVICES_MAX);
 }
 
 /**
@@ -71,8 +71,10 @@ function worstOf(exposures: readonly number[]): number[] {
   const median = descending[descending.length >> 1];
   // An exposure that exceeds the median only negligibly is not an extra single point of failure. The excess
   // may be a rounding error.
-  const excesses = descending.map((x) => x - median).filter((excess) => excess > NEGLIGIBLE_SHARE * median);
-  let negligible = NEGLIGIBLE_SHARE * excesses.reduce((sum, excess) => sum + excess, 0);
+  const excesses = descending
+    .map((x) => x - median)
+    .filter((excess) => excess > NEGLIGIBLE_PLACEMENT_SHARE * median);
+  let negligible = NEGLIGIBLE_PLACEMENT_SHARE * excesses.reduce((sum, excess) => sum + excess, 0);
   for (const excess of excesses) {
     negligible -= excess;
     if (negligible < 0) return exposures.flatMap((x, position) => (x - median >= excess / 2 ? position : []));

@@ -41,7 +41,7 @@ function minFreeFor(reservation: number): number {
  * A sentinel that is stored as a host's free capacity and score, so that no search for capacity returns that
  * host.
  */
-export const EXCLUDED = Number.NEGATIVE_INFINITY;
+export const EXCLUDED_FROM_SEARCH = Number.NEGATIVE_INFINITY;
 
 export type HostFilter = (host: number) => boolean;
 
@@ -65,18 +65,18 @@ export class CapacityIndex {
     this.hosts = Int32Array.from(hosts);
     this.leaves = 1 << (32 - Math.clz32(Math.max(1, hosts.length) - 1));
     this.journal = arrays.journal(1, 2 * this.leaves);
-    this.cpu = this.journal.float64().fill(EXCLUDED);
-    this.memory = this.journal.float64().fill(EXCLUDED);
-    this.score = this.journal.float64().fill(EXCLUDED);
+    this.cpu = this.journal.float64().fill(EXCLUDED_FROM_SEARCH);
+    this.memory = this.journal.float64().fill(EXCLUDED_FROM_SEARCH);
+    this.score = this.journal.float64().fill(EXCLUDED_FROM_SEARCH);
   }
 
   /** Whether every host in this index is excluded from searches. */
   get isEmpty(): boolean {
-    return this.score[1] === EXCLUDED;
+    return this.score[1] === EXCLUDED_FROM_SEARCH;
   }
 
   /**
-   * Sets the free cores, free bytes and score of the host at `position`. Pass `EXCLUDED` to exclude the host.
+   * Sets the free cores, free bytes and score of the host at `position`. Pass `EXCLUDED_FROM_SEARCH` to exclude the host.
    */
   update(position: number, cpu: number, memory: number, score: number): void {
     const leaf = this.leaves + position;
@@ -134,7 +134,7 @@ export class CapacityIndexes {
 
   /**
    * Records the free cores, free memory (bytes) and placement score of `host` in every search index that
-   * contains it. Pass `EXCLUDED` to keep searches from finding the host.
+   * contains it. Pass `EXCLUDED_FROM_SEARCH` to keep searches from finding the host.
    */
   update(host: number, cpu: number, memory: number, score: number): void {
     for (let entry = this.first[host]; entry !== NONE; entry = this.next[entry])
@@ -150,7 +150,7 @@ export class HostSearch {
   private accepts: HostFilter = () => true;
   private weigh: CapacityScorer | undefined = undefined;
   private host = NONE;
-  private score = EXCLUDED;
+  private score = EXCLUDED_FROM_SEARCH;
   /**
    * The tie-break value of the best host so far. It is the host's score in the capacity index if `breaksTies`
    * is set, and otherwise 0.
@@ -179,7 +179,7 @@ export class HostSearch {
     memory: number,
     accepts: HostFilter,
     weigh?: CapacityScorer,
-    least = EXCLUDED,
+    least = EXCLUDED_FROM_SEARCH,
   ): number {
     this.cpu = minFreeFor(cpu);
     this.memory = minFreeFor(memory);
@@ -210,12 +210,16 @@ export class HostSearch {
   }
 
   /**
-   * Returns an upper bound on the scores in the subtree of `node`, or `EXCLUDED` if no host there can have
+   * Returns an upper bound on the scores in the subtree of `node`, or `EXCLUDED_FROM_SEARCH` if no host there can have
    * enough free capacity.
    */
   private scoreOf(index: CapacityIndex, node: number): number {
-    if (index.score[node] === EXCLUDED || index.cpu[node] < this.cpu || index.memory[node] < this.memory)
-      return EXCLUDED;
+    if (
+      index.score[node] === EXCLUDED_FROM_SEARCH ||
+      index.cpu[node] < this.cpu ||
+      index.memory[node] < this.memory
+    )
+      return EXCLUDED_FROM_SEARCH;
     return this.weigh === undefined ? index.score[node] : this.weigh(index.cpu[node], index.memory[node]);
   }
 
@@ -224,7 +228,7 @@ export class HostSearch {
    * `this.host` and `this.score`. The argument `score` is an upper bound on the scores in the subtree.
    */
   private search(index: CapacityIndex, node: number, score: number): void {
-    if (score === EXCLUDED || score < this.score) return;
+    if (score === EXCLUDED_FROM_SEARCH || score < this.score) return;
     const tieBreak = this.breaksTies ? index.score[node] : 0;
     if (
       score === this.score &&

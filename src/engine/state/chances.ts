@@ -4,12 +4,12 @@
  */
 
 /**
- * Identifies a failure on demand by its number in `SourceNumbers` or, if it has no number, by the name of the
+ * Identifies a failure on demand by its number in `FailureSourceNumbers` or, if it has no number, by the name of the
  * affected component.
  */
 export type FailureOnDemandSource = number | string;
 
-export class OnDemandChances {
+export class FailureOnDemandChances {
   /**
    * An optional hook that replaces the probability of one draw. If `subject` is a name, `kind` is a prefix
    * that describes the failure, such as "failed failover of".

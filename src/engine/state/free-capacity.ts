@@ -11,7 +11,7 @@ import type { QueueSet } from "../../kernel/queue-set.ts";
 import type { Model } from "../../model/model.ts";
 import type { Rule } from "../../model/rules.ts";
 import { type CapacityIndex, CapacityIndexes } from "./capacity-index.ts";
-import { FEW_HOSTS, hostsOf, type Rules } from "./rules.ts";
+import { clusterHostsOfRule, LINEAR_SCAN_HOSTS_MAX, type PlacementRuleTracker } from "./rules.ts";
 
 /**
  * Search trees that each find a host with enough free CPU and memory. No host is in more than one of them.
@@ -30,7 +30,7 @@ export type RuleFilter = (rule: Rule) => boolean;
  */
 const MAX_PLACE_SHARE = 1 / 8;
 
-export class FreeCapacity {
+export class FreeCapacityIndexes {
   readonly indexes: CapacityIndexes;
   /**
    * For each cluster, the search structure that finds a host with free capacity among all the cluster's
@@ -39,7 +39,7 @@ export class FreeCapacity {
    */
   readonly whole: readonly DisjointIndexes[];
   private readonly model: Model;
-  private readonly rules: Rules;
+  private readonly rules: PlacementRuleTracker;
   /**
    * For each placement rule, extra indexes that speed up the search for a host with free capacity, or
    * undefined if it has none. A host affinity rule that allows at most half the hosts has one index over
@@ -48,7 +48,7 @@ export class FreeCapacity {
    */
   private readonly ofRule: readonly (DisjointIndexes | undefined)[];
 
-  constructor(model: Model, arrays: StateArrays, rules: Rules) {
+  constructor(model: Model, arrays: StateArrays, rules: PlacementRuleTracker) {
     this.model = model;
     this.rules = rules;
     this.indexes = new CapacityIndexes(arrays, model.hosts.length);
@@ -58,9 +58,10 @@ export class FreeCapacity {
     // of indexes for finding hosts with free capacity.
     const known = new Map<Int32Array | Uint8Array, DisjointIndexes | undefined>();
     this.ofRule = model.rules.map((rule, number) => {
-      const hosts = hostsOf(model, rule);
+      const hosts = clusterHostsOfRule(model, rule);
       const isPin = rule.kind === "pin";
-      if (isPin ? hosts.length <= FEW_HOSTS : rules.byCount[number] === undefined) return undefined;
+      if (isPin ? hosts.length <= LINEAR_SCAN_HOSTS_MAX : rules.byCount[number] === undefined)
+        return undefined;
       const key = isPin ? rule.allowed : rule.placeOfHost;
       if (!known.has(key))
         known.set(key, (isPin ? narrowPinHosts(rule, hosts) : hostsByPlace(rule, hosts))?.map(indexOf));
@@ -105,7 +106,7 @@ export class FreeCapacity {
    */
   withOthers(position: number, least: number, limit: number, most = Infinity): DisjointIndexes | undefined {
     const rule = this.rules.ofInstance.items[position];
-    const many = MAX_PLACE_SHARE * hostsOf(this.model, this.model.rules[rule]).length;
+    const many = MAX_PLACE_SHARE * clusterHostsOfRule(this.model, this.model.rules[rule]).length;
     if (this.rules.placesBetween(rule, least, limit) > Math.min(most, many)) return undefined;
     const found: CapacityIndex[] = [];
     this.isAnyWithOthers(position, least, limit, (index) => {

@@ -9,7 +9,7 @@ import { HOST_ABSENT, HOST_UP } from "./phases.ts";
  * The flag in `deadAgents` for the platform's own host agent, such as the kubelet. On some platforms, this
  * agent sends the host's heartbeats.
  */
-export const PLATFORM_AGENT = 1;
+export const PLATFORM_AGENT_FLAG = 1;
 const VIRT_HANDLER = 2;
 
 export abstract class HostState {
@@ -36,7 +36,7 @@ export abstract class HostState {
   readonly partitioned: Uint8Array;
   /** 1 for each host that has lost access to its shared storage. */
   readonly stalled: Uint8Array;
-  /** For each host, the flags of its dead agents: `PLATFORM_AGENT` and `VIRT_HANDLER`. */
+  /** For each host, the flags of its dead agents: `PLATFORM_AGENT_FLAG` and `VIRT_HANDLER`. */
   readonly deadAgents: Uint8Array;
   /**
    * For each Kubernetes node, 1 while the node is NotReady and its pods are therefore removed from their
@@ -173,7 +173,7 @@ export abstract class HostState {
     if (effect === "partition") this.partitioned[host] = value;
     if (effect === "cut-off") this.cutOff[host] = value;
     if (effect === "unmanage" || effect === "stop-handler") {
-      const agent = effect === "unmanage" ? PLATFORM_AGENT : VIRT_HANDLER;
+      const agent = effect === "unmanage" ? PLATFORM_AGENT_FLAG : VIRT_HANDLER;
       this.deadAgents[host] = (this.deadAgents[host] & ~agent) | (value * agent);
     }
     if (this.isolates(host, effect)) this.isolated[host] += value === 1 ? 1 : -1;

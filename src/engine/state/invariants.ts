@@ -4,7 +4,7 @@
  */
 import type { Engine } from "../../kernel/engine.ts";
 import type { Model } from "../../model/model.ts";
-import { type NumaNodes, nodeSizeOf } from "./numa.ts";
+import { type NumaNodes, numaNodeCapacityOf } from "./numa.ts";
 import { HOST_UP, LOST, OFF, RUNNING, STARTING } from "./phases.ts";
 import type { ClusterState } from "./state.ts";
 
@@ -136,7 +136,7 @@ function checkNodes(model: Model, state: ClusterState, numa: NumaNodes): void {
   }
   model.hosts.forEach((host, index) => {
     const { name, cores, memory: bytes, numaNodes } = host;
-    const size = nodeSizeOf(host);
+    const size = numaNodeCapacityOf(host);
     const ordinaryBytes = (bytes - host.hugePages) * (1 + ROUNDING);
     check(ordinary[index] <= ordinaryBytes, `${name} has more memory reserved than is not huge pages`);
     for (let node = 0; node < numaNodes; node++) {

@@ -16,14 +16,14 @@ import type { Model } from "../../model/model.ts";
 import { fitsInto } from "./capacity-index.ts";
 
 /** The capacity of one NUMA node: its cores, its bytes of regular memory and its bytes of huge pages. */
-export interface NodeSize {
+export interface NumaNodeCapacity {
   readonly cores: number;
   readonly memory: number;
   readonly hugePages: number;
 }
 
 /** Returns the capacity of each of a host's identical NUMA nodes. */
-export function nodeSizeOf({ cores, memory, hugePages, numaNodes }: Host): NodeSize {
+export function numaNodeCapacityOf({ cores, memory, hugePages, numaNodes }: Host): NumaNodeCapacity {
   return {
     cores: cores / numaNodes,
     memory: (memory - hugePages) / numaNodes,
@@ -42,10 +42,10 @@ export function needsNuma({ hosts, groups }: Model): boolean {
  * Returns whether NUMA nodes and huge pages would let an instance of `group` fit on `host` if the host were
  * empty.
  */
-export function fitsEmptyHost(host: Host, group: InstanceGroup): boolean {
+export function fitsNumaOfEmptyHost(host: Host, group: InstanceGroup): boolean {
   const { reservedCpu, reservedMemory, numaBound, hugePages } = group;
   if (!numaBound) return fitsInto(host.memory - host.hugePages, reservedMemory);
-  const node = nodeSizeOf(host);
+  const node = numaNodeCapacityOf(host);
   const memory = hugePages && host.hugePages > 0 ? node.hugePages : node.memory;
   return fitsInto(node.cores, reservedCpu) && fitsInto(memory, reservedMemory);
 }
@@ -53,7 +53,7 @@ export function fitsEmptyHost(host: Host, group: InstanceGroup): boolean {
 export class NumaNodes {
   private readonly model: Model;
   private readonly reservedMemory: Float64Array;
-  private readonly sizes: readonly NodeSize[];
+  private readonly sizes: readonly NumaNodeCapacity[];
   /** For each host, the index of its first NUMA node in the arrays `cpu`, `memory` and `hugePages`. */
   readonly first: Int32Array;
   /** The cores that NUMA-bound instances reserve on each NUMA node, including incoming migrations. */
@@ -82,7 +82,7 @@ export class NumaNodes {
   constructor(model: Model, arrays: StateArrays, reservedMemory: Float64Array) {
     this.model = model;
     this.reservedMemory = reservedMemory;
-    this.sizes = model.hosts.map(nodeSizeOf);
+    this.sizes = model.hosts.map(numaNodeCapacityOf);
     this.first = new Int32Array(model.hosts.length);
     let count = 0;
     model.hosts.forEach(({ numaNodes }, host) => {

@@ -11,7 +11,7 @@ import type { StateArrays } from "../../kernel/arrays.ts";
 import { BitSet } from "../../kernel/bit-set.ts";
 import { NONE } from "../../kernel/none.ts";
 import { QueueSet } from "../../kernel/queue-set.ts";
-import { flatten, type Lists } from "../../model/lists.ts";
+import { type PackedLists, packLists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Rule } from "../../model/rules.ts";
 import { PlacementTallies } from "./tallies.ts";
@@ -23,22 +23,22 @@ import { PlacementTallies } from "./tallies.ts";
 const FORBIDDEN = 0;
 
 /** The cluster size up to which scanning all hosts is cheaper than maintaining extra search indexes. */
-export const FEW_HOSTS = 64;
+export const LINEAR_SCAN_HOSTS_MAX = 64;
 
-export class Rules {
+export class PlacementRuleTracker {
   /** The placement rules that will be violated once all pending migrations have finished. */
   readonly broken: BitSet;
   /**
    * For each placement rule, the hosts or failure domains grouped by how many of the rule's instances they
    * contain, including those migrating in. This speeds up the search for a host. It exists only for rules
-   * that can exclude most hosts, in clusters with more than `FEW_HOSTS` hosts.
+   * that can exclude most hosts, in clusters with more than `LINEAR_SCAN_HOSTS_MAX` hosts.
    */
   readonly byCount: readonly (QueueSet | undefined)[];
   /**
    * The placement rules of each instance, with all the lists stored end to end in `ofInstance.items`. A
    * `position` argument in this class is an index into that array, so it identifies one rule of one instance.
    */
-  readonly ofInstance: Lists;
+  readonly ofInstance: PackedLists;
   private readonly rules: readonly Rule[];
   /**
    * For each rule, the place of each host (the host itself or its failure domain, such as its rack), or -1.
@@ -86,7 +86,7 @@ export class Rules {
     rules.forEach((rule, index) => {
       for (const instance of rule.instances) rulesOf[instance].push(index);
     });
-    this.ofInstance = flatten(rulesOf);
+    this.ofInstance = packLists(rulesOf);
     this.rules = rules;
     this.placeOfHost = placesOf(rules);
     const sizes = (times: number) =>
@@ -102,7 +102,7 @@ export class Rules {
     this.byCount = rules.map((rule) => {
       const isCrowded =
         rule.kind === "spread" || (rule.kind === "separate" && 2 * rule.instances.length > rule.places);
-      if (!isCrowded || hostsOf(model, rule).length <= FEW_HOSTS) return undefined;
+      if (!isCrowded || clusterHostsOfRule(model, rule).length <= LINEAR_SCAN_HOSTS_MAX) return undefined;
       return new QueueSet(arrays, rule.instances.length + 2, rule.places);
     });
     rules.forEach(({ kind, placeOfHost, places }, rule) => {
@@ -278,7 +278,7 @@ export class Rules {
 }
 
 /** Returns all hosts of the cluster that `rule` applies to, or an empty list if the rule has no instances. */
-export function hostsOf({ clusters, groups, instances }: Model, rule: Rule): readonly number[] {
+export function clusterHostsOfRule({ clusters, groups, instances }: Model, rule: Rule): readonly number[] {
   return rule.instances.length === 0
     ? []
     : clusters[groups[instances[rule.instances[0]].group].cluster].hosts;

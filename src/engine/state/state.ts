@@ -7,25 +7,25 @@
 import type { Engine } from "../../kernel/engine.ts";
 import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
-import { ShortLists } from "../../kernel/short-lists.ts";
+import { SortedListSet } from "../../kernel/short-lists.ts";
 import { StackSet } from "../../kernel/stack-set.ts";
 import { heldByStoppedVms, type StoppedVm } from "../../model/hosts.ts";
 import {
   type GroupRecovery,
   type InstanceGroup,
-  placedCpuOf,
+  placementCpuOf,
   restartedElsewhereBy,
-  withVariant,
+  withReplicaVariant,
 } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { Affinity } from "./affinity.ts";
-import { EXCLUDED } from "./capacity-index.ts";
-import { FreeCapacity } from "./free-capacity.ts";
+import { EXCLUDED_FROM_SEARCH } from "./capacity-index.ts";
+import { FreeCapacityIndexes } from "./free-capacity.ts";
 import { type HostOrderKey, HostRanks } from "./host-ranks.ts";
 import { HostState } from "./host-state.ts";
 import { NumaNodes, needsNuma } from "./numa.ts";
 import { HOST_ABSENT, HOST_UP, STARTING } from "./phases.ts";
-import { Rules } from "./rules.ts";
+import { PlacementRuleTracker } from "./rules.ts";
 import { ClusterTotals } from "./totals.ts";
 
 export class ClusterState extends HostState {
@@ -106,7 +106,7 @@ export class ClusterState extends HostState {
   /** The number of instances on each host, excluding incoming migrations. */
   readonly countOn: Int32Array;
   /** For each host, the instances that are migrating to it. */
-  readonly arriving: ShortLists;
+  readonly arriving: SortedListSet;
   /** For each host, the number of instances that are migrating away from it. */
   readonly departing: Int32Array;
   /**
@@ -117,11 +117,11 @@ export class ClusterState extends HostState {
   /** A callback that runs whenever the state or the instances of a host in the given cluster change. */
   clusterChanged = (_cluster: number): void => {};
 
-  readonly freeCapacity: FreeCapacity;
+  readonly freeCapacity: FreeCapacityIndexes;
   /** The order in which hosts win ties in this replication. */
   readonly ranks: HostRanks;
   readonly totals: ClusterTotals;
-  readonly rules: Rules;
+  readonly rules: PlacementRuleTracker;
   /** The affinity group of each instance, or undefined if the model has none. */
   readonly affinity: Affinity | undefined;
   /** The group of each instance, cached from the model to save a lookup. */
@@ -159,7 +159,7 @@ export class ClusterState extends HostState {
     this.allocatedCpu = this.hostJournal.float64();
     this.placedCpu = this.hostJournal.float64();
     this.placedCpuOfGroup = Float64Array.from(model.groups, (group) =>
-      placedCpuOf(group, model.clusters[group.cluster].placement),
+      placementCpuOf(group, model.clusters[group.cluster].placement),
     );
     this.allocatedMemory = this.hostJournal.float64();
     this.numa = needsNuma(model) ? new NumaNodes(model, arrays, this.reservedMemory) : undefined;
@@ -180,15 +180,17 @@ export class ClusterState extends HostState {
     this.nextOn = this.instanceJournal.int32().fill(NONE);
     this.previousOn = this.instanceJournal.int32().fill(NONE);
     this.countOn = this.hostJournal.int32();
-    this.arriving = new ShortLists(arrays, hosts, instances);
+    this.arriving = new SortedListSet(arrays, hosts, instances);
     this.departing = this.hostJournal.int32();
     this.changedHosts = new StackSet(arrays, model.clusters.length, hosts);
-    this.rules = new Rules(model, arrays);
+    this.rules = new PlacementRuleTracker(model, arrays);
     this.affinity = model.affinityGroups?.length
       ? new Affinity(model.affinityGroups, instances, arrays)
       : undefined;
-    this.groups = model.instances.map(({ group, variant }) => withVariant(model.groups[group], variant));
-    this.freeCapacity = new FreeCapacity(model, arrays, this.rules);
+    this.groups = model.instances.map(({ group, variant }) =>
+      withReplicaVariant(model.groups[group], variant),
+    );
+    this.freeCapacity = new FreeCapacityIndexes(model, arrays, this.rules);
     this.ranks = new HostRanks(model, arrays);
     this.positionOfHost = new Int32Array(hosts);
     for (const cluster of model.clusters) {
@@ -413,7 +415,13 @@ export class ClusterState extends HostState {
    */
   private index(host: number): void {
     const { cores, memory } = this.model.hosts[host];
-    if (!this.isOpen(host)) this.freeCapacity.indexes.update(host, EXCLUDED, EXCLUDED, EXCLUDED);
+    if (!this.isOpen(host))
+      this.freeCapacity.indexes.update(
+        host,
+        EXCLUDED_FROM_SEARCH,
+        EXCLUDED_FROM_SEARCH,
+        EXCLUDED_FROM_SEARCH,
+      );
     else
       this.freeCapacity.indexes.update(
         host,

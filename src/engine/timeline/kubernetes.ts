@@ -6,7 +6,7 @@ import { replicaOf } from "../mechanisms/kubernetes/pod-table.ts";
 import type { Timeline } from "./timeline.ts";
 
 /** Returns a listener that adds the events of Kubernetes nodes and pods to `timeline`. */
-export function kubernetesTimeline({ parts }: Context, timeline: Timeline): EventHandlers {
+export function kubernetesTimelineHandlers({ parts }: Context, timeline: Timeline): EventHandlers {
   return {
     outOfServiceChanged: (node, isTainted) =>
       timeline.noted(isTainted ? "node out of service" : "node in service", node),

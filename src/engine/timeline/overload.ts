@@ -8,7 +8,11 @@ import { incidentOfShortage, resourceOfShortage } from "../mechanisms/overload/s
 import type { Timeline } from "./timeline.ts";
 
 /** Returns a listener that records in `timeline` when instances and services are short of CPU or memory. */
-export function overloadTimeline({ state, parts }: Context, timeline: Timeline, isUp: IsUp): EventHandlers {
+export function overloadTimelineHandlers(
+  { state, parts }: Context,
+  timeline: Timeline,
+  isUp: IsUp,
+): EventHandlers {
   const resourceOf = (shortage: number): (typeof RESOURCES)[number] =>
     RESOURCES[resourceOfShortage(shortage)];
   return {

@@ -19,7 +19,7 @@ import { EVENT_TABLE, TIMELINE_EVENTS, type TimelineEvent } from "./table.ts";
 const CODES = new Map(TIMELINE_EVENTS.map((name, code) => [name, code]));
 
 /** The placeholder timestamp for something that has not begun. */
-export const NEVER = -1;
+export const NOT_STARTED = -1;
 
 /** Tracks the start time and incident of conditions that begin and end, such as a host being down. */
 export class SpanTracker {
@@ -29,7 +29,7 @@ export class SpanTracker {
 
   constructor(engine: Engine, count: number) {
     this.engine = engine;
-    this.since = engine.arrays.float64(count).fill(NEVER);
+    this.since = engine.arrays.float64(count).fill(NOT_STARTED);
     this.incident = engine.arrays.int32(count).fill(NONE);
   }
 
@@ -39,7 +39,7 @@ export class SpanTracker {
   }
 
   isOpen(index: number): boolean {
-    return this.since[index] !== NEVER;
+    return this.since[index] !== NOT_STARTED;
   }
 
   /**
@@ -59,7 +59,7 @@ export class SpanTracker {
   }
 
   end(index: number): void {
-    this.since[index] = NEVER;
+    this.since[index] = NOT_STARTED;
   }
 }
 

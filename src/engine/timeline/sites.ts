@@ -5,7 +5,7 @@ import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 import type { Timeline } from "./timeline.ts";
 
 /** Returns a listener that adds the events of stretched storage, failover and data loss to `timeline`. */
-export function siteTimeline({ parts }: Context, timeline: Timeline): EventHandlers {
+export function siteTimelineHandlers({ parts }: Context, timeline: Timeline): EventHandlers {
   const { firstQuorum, firstService } = parts;
   const { firstStore } = timeline;
   return {

@@ -11,7 +11,7 @@ import type { StorageHostChange } from "../../model/datastores.ts";
 import { EFFECTS, type Effect } from "../../model/effects.ts";
 import { isDefragmentation } from "../../model/failures.ts";
 import type { EvacuationFailure, NotDeclaredDeadReason } from "../../model/policies/recovery.ts";
-import type { SilentVoter } from "../../model/quorums.ts";
+import type { UnresponsiveMemberRole } from "../../model/quorums.ts";
 import { NO_TARGET, OBSTACLES, type Obstacle } from "../mechanisms/changes/obstacles.ts";
 import type { Context } from "../mechanisms/context.ts";
 import {
@@ -22,14 +22,14 @@ import {
 } from "../mechanisms/migration/outcomes.ts";
 import { HOST_UP, RUNNING } from "../state/phases.ts";
 import type { LossReason, QUORUM_DETAILS, UnavailableReason } from "./names.ts";
-import { NEVER, SpanTracker, TimelineRows } from "./rows.ts";
+import { NOT_STARTED, SpanTracker, TimelineRows } from "./rows.ts";
 import type { TimelineEvent } from "./table.ts";
 
 const DETAIL_OF_WAIT = {
   leader: "leader silent",
   follower: "follower stalled",
   member: "member silent",
-} as const satisfies Record<SilentVoter, string>;
+} as const satisfies Record<UnresponsiveMemberRole, string>;
 
 export class Timeline extends TimelineRows {
   /** Tracks the periods in which the rollout of a change waits. */
@@ -72,7 +72,7 @@ export class Timeline extends TimelineRows {
     this.unavailable = new SpanTracker(engine, model.instances.length);
     this.effects = new SpanTracker(engine, EFFECTS.length * model.hosts.length);
     this.isStranded = engine.arrays.uint8(model.instances.length);
-    this.ranAt = engine.arrays.float64(model.instances.length).fill(NEVER);
+    this.ranAt = engine.arrays.float64(model.instances.length).fill(NOT_STARTED);
   }
 
   override processFailed(process: number): void {
@@ -277,7 +277,7 @@ export class Timeline extends TimelineRows {
     this.rows.columns.duration_s[row] = seconds;
   }
 
-  override quorumStalled(_quorum: number, wait: SilentVoter): void {
+  override quorumStalled(_quorum: number, wait: UnresponsiveMemberRole): void {
     this.quorumDetail = DETAIL_OF_WAIT[wait];
   }
 

@@ -3,14 +3,14 @@
  * error messages.
  */
 import { isNode, parseDocument } from "yaml";
-import { positionIn } from "../../text/csv.ts";
+import { lineAndColumnAt } from "../../text/csv.ts";
 import { type InputDocument, jsonDocuments } from "../../text/json/documents.ts";
 import { UsageError } from "../../usage-error.ts";
 
 export type { InputDocument };
 
 /** Returns the JSON documents in `text`. Throws a UsageError with the position of the first syntax error. */
-export function jsonInputs(file: string, text: string): InputDocument[] {
+export function parseJsonDocuments(file: string, text: string): InputDocument[] {
   const advice = "save the complete output of the command, without other text";
   return jsonDocuments(
     text,
@@ -21,7 +21,7 @@ export function jsonInputs(file: string, text: string): InputDocument[] {
 
 /** Returns `file:line:column` for a character offset in the file's `text`. */
 export function positionText(file: string, text: string, offset: number): string {
-  const { line, column } = positionIn(text, offset);
+  const { line, column } = lineAndColumnAt(text, offset);
   return `${file}:${line}:${column}`;
 }
 
@@ -35,7 +35,7 @@ const SEARCHED_MAX = 2e6;
  * Returns the offset in `text` of the value at `path` or, if that value is missing, of its nearest ancestor.
  * For a very long document, it returns the start of the document.
  */
-export function offsetOf(
+export function offsetOfPath(
   text: string,
   { start, end }: InputDocument,
   path: readonly (string | number)[],

@@ -3,7 +3,7 @@ import type { z } from "zod";
 import { isMap, type RawMap } from "../../scenario/paths.ts";
 import { isPagingKey } from "../../text/json/paging.ts";
 import { UsageError } from "../../usage-error.ts";
-import { type InputDocument, offsetOf, positionText } from "./documents.ts";
+import { type InputDocument, offsetOfPath, positionText } from "./documents.ts";
 import type { ListingPage } from "./pages.ts";
 import { forDisplay } from "./table.ts";
 
@@ -39,7 +39,7 @@ export function listingOf(file: string, text: string, documents: readonly InputD
     const locate: Locate = (item, inner) => {
       const index = item === document.value ? [] : [page.items.indexOf(item)];
       const path = [...(page.key === undefined ? [] : [page.key]), ...index, ...inner];
-      return `${positionText(file, text, offsetOf(text, document, path))} ${forDisplay(path.join("."))}`;
+      return `${positionText(file, text, offsetOfPath(text, document, path))} ${forDisplay(path.join("."))}`;
     };
     for (const item of page.items) LOCATORS.set(item, locate);
     return page;
@@ -93,7 +93,7 @@ export function kindOfItem(item: RawMap, envelope: RawMap): string | undefined {
 }
 
 /**
- * Returns the schemas with which `itemsOf` has parsed `item`. An empty list means that no format used the
+ * Returns the schemas with which `parseMatchingItems` has parsed `item`. An empty list means that no format used the
  * item.
  */
 export function schemasOf(item: RawMap): readonly z.ZodType[] {
@@ -105,7 +105,7 @@ export function schemasOf(item: RawMap): readonly z.ZodType[] {
  * position of the first value that does not match the schema. The import reports as unused the items that
  * this function never returns, and the fields that no schema declares.
  */
-export function itemsOf<T>(
+export function parseMatchingItems<T>(
   listings: readonly Listing[],
   isWanted: (item: RawMap, listing: Listing) => boolean,
   shape: z.ZodType<T>,

@@ -2,7 +2,7 @@
  * Represents a worksheet or CSV file as a table, and gives access to its cells by logical column name,
  * whatever the file's headings are.
  */
-import { shortened } from "../../text/visible.ts";
+import { escapeAndTruncate } from "../../text/visible.ts";
 import { UsageError } from "../../usage-error.ts";
 
 export type InputCell = string | number;
@@ -190,5 +190,5 @@ function numberIn(text: string): number {
  * Makes text from an input file safe for a terminal or a YAML comment: one escaped line of limited length.
  */
 export function forDisplay(text: string): string {
-  return shortened(text, 60);
+  return escapeAndTruncate(text, 60);
 }

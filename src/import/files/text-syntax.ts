@@ -20,7 +20,7 @@ export function isClearlyJson(text: string): boolean {
  * It also replaces the line endings of classic Mac OS, which the YAML parser does not accept. The remaining
  * text keeps its line numbers.
  */
-export function withoutWrapping(text: string): string {
+export function cleanExportText(text: string): string {
   const plain = text.replace(/^\uFEFF/, "").replace(/\r(?!\n)/g, "\n");
   return plain.startsWith("```") ? plain.replace(/^```\w*$/gm, "") : withoutLogs(plain);
 }

@@ -7,13 +7,19 @@ import { basename } from "node:path";
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
 import { hostFinder } from "../../text/host-names.ts";
-import { itemsOf, type Listing } from "../files/listing.ts";
-import { type CephState, type Inventory, type Level, type Place, STRETCH_LEVELS } from "../inventory.ts";
+import { type Listing, parseMatchingItems } from "../files/listing.ts";
+import {
+  type CephState,
+  type Inventory,
+  type LocationLevel,
+  type Place,
+  STRETCH_LEVELS,
+} from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { Format } from "./format.ts";
 
 /** Maps CRUSH bucket types to quorate's location levels, such as "datacenter" to "site". */
-const BUCKET_LEVELS = new Map<string, Level>([
+const BUCKET_LEVELS = new Map<string, LocationLevel>([
   ["datacenter", "site"],
   ["zone", "zone"],
   ["room", "room"],
@@ -87,12 +93,14 @@ export const ceph: Format = {
   read({ listings }, inventory) {
     for (const listing of listings) {
       const name = basename(listing.file);
-      for (const { nodes } of itemsOf([listing], isTree, TREE)) {
+      for (const { nodes } of parseMatchingItems([listing], isTree, TREE)) {
         addTree(nodes, inventory);
         inventory.ceph.push({ osdHosts: osdHostsOf(nodes) });
       }
-      for (const map of itemsOf([listing], isMonitorMap, MONITOR_MAP)) addMonitors(name, map, inventory);
-      for (const { spec } of itemsOf([listing], isCephCluster, ROOK_CLUSTER)) addRook(name, spec, inventory);
+      for (const map of parseMatchingItems([listing], isMonitorMap, MONITOR_MAP))
+        addMonitors(name, map, inventory);
+      for (const { spec } of parseMatchingItems([listing], isCephCluster, ROOK_CLUSTER))
+        addRook(name, spec, inventory);
     }
   },
 };

@@ -7,7 +7,7 @@ import { basename, extname } from "node:path";
 import { z } from "zod";
 import { isMap, type RawMap } from "../../scenario/paths.ts";
 import { UsageError } from "../../usage-error.ts";
-import { itemsOf } from "../files/listing.ts";
+import { parseMatchingItems } from "../files/listing.ts";
 import { forDisplay, normalizeHeading } from "../files/table.ts";
 import {
   type Inventory,
@@ -23,8 +23,8 @@ import {
   applyClusterConfig,
   type ClusterConfig,
   manualDrsMode,
+  recordDrsOutageWithoutVcls,
   restartSettings,
-  stopDrsWithoutAgents,
 } from "./vsphere.ts";
 import { VSPHERE_VALUES } from "./vsphere-enumerations.ts";
 
@@ -124,7 +124,7 @@ export const govc: Format = {
   read({ listings, unused }, inventory) {
     const fileOf = new Map<InventoryCluster, string>();
     for (const listing of listings)
-      for (const { val: config } of itemsOf([listing], isConfig, PROPERTY)) {
+      for (const { val: config } of parseMatchingItems([listing], isConfig, PROPERTY)) {
         const cluster = clusterOf(config, listing.file, inventory);
         if (fileOf.has(cluster))
           throw new UsageError(
@@ -177,7 +177,7 @@ function addConfig(config: Config, cluster: InventoryCluster): void {
     cluster.facts.missingInputs.delete(check);
   addDrsOverrides(config, cluster);
   if (config.systemVMsConfig?.deploymentMode === "ABSENT")
-    stopDrsWithoutAgents(cluster, "it is in retreat mode");
+    recordDrsOutageWithoutVcls(cluster, "it is in retreat mode");
   const priorities = new Map(config.dasVmConfig.map((override) => [override.key, priorityOf(override)]));
   const usual = restartSettings(config.dasConfig.defaultVmSettings?.restartPriority);
   for (const { ids, settings } of cluster.vms) {

@@ -1,7 +1,7 @@
 /** Runs the checks that Harvester adds to those of KubeVirt when a node enters maintenance mode. */
 import { addVmRestriction, findVmRestriction } from "../restrictions.ts";
 import type { RunningGuest } from "./kubevirt-guests.ts";
-import type { CheckedCluster } from "./kubevirt-launchers.ts";
+import type { KubevirtCheckContext } from "./kubevirt-launchers.ts";
 
 const STRATEGY = "harvesterhci.io/maintain-mode-strategy";
 /**
@@ -14,7 +14,10 @@ const CONTROL_PLANE_NODES = 3;
  * Records what Harvester does to each running VM when its node enters maintenance mode, and Harvester's limit
  * on control plane nodes in maintenance.
  */
-export function checkHarvester({ cluster, nodeOf }: CheckedCluster, running: readonly RunningGuest[]): void {
+export function checkHarvester(
+  { cluster, nodeOf }: KubevirtCheckContext,
+  running: readonly RunningGuest[],
+): void {
   for (const each of running) checkGuest(each);
   const available = cluster.hosts.filter((host) => host.isController && !nodeOf(host)?.isInMaintenance);
   const messageSuffix =

@@ -5,7 +5,7 @@ import { z } from "zod";
 import { type RawMap, valueAt } from "../../scenario/paths.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { UsageError } from "../../usage-error.ts";
-import { itemsOf, type Listing } from "../files/listing.ts";
+import { type Listing, parseMatchingItems } from "../files/listing.ts";
 import { forDisplay } from "../files/table.ts";
 import type { Inventory, InventoryKubernetes } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";
@@ -17,15 +17,19 @@ import {
   isKubevirtObject,
   isOfKind,
   METADATA,
+  OPTIONAL_NONZERO_QUANTITY,
   optionalList,
-  QUANTITY,
 } from "./kubernetes.ts";
 
 const text = z.string().optional();
 
 const RESOURCES = z
-  .object({ cpu: QUANTITY, memory: QUANTITY, pods: QUANTITY })
-  .catchall(QUANTITY.catch(undefined));
+  .object({
+    cpu: OPTIONAL_NONZERO_QUANTITY,
+    memory: OPTIONAL_NONZERO_QUANTITY,
+    pods: OPTIONAL_NONZERO_QUANTITY,
+  })
+  .catchall(OPTIONAL_NONZERO_QUANTITY.catch(undefined));
 
 const NODE = z.object({
   metadata: METADATA,
@@ -122,7 +126,7 @@ export function nodesInListing(listing: Listing): ListedNode[] {
 
 function parsedNodes(listing: Listing): Node[] {
   const raw = listing.items.filter((item) => isNode(item, listing));
-  const nodes = itemsOf([listing], isNode, NODE);
+  const nodes = parseMatchingItems([listing], isNode, NODE);
   for (const [i, node] of nodes.entries()) RAW.set(node, raw[i]);
   return nodes;
 }

@@ -15,7 +15,7 @@ export const LABEL_SELECTOR = z.object({
   matchExpressions: optionalList(REQUIREMENT),
 });
 
-export const NODE_TERM = z.object({
+export const NODE_SELECTOR_TERM = z.object({
   matchExpressions: optionalList(REQUIREMENT),
   matchFields: optionalList(REQUIREMENT),
 });
@@ -51,7 +51,7 @@ export function meetsAll(requirements: readonly LabelRequirement[], labels: Labe
  * that a term can select is `metadata.name` (nodeaffinity.go in component-helpers).
  */
 export function matchesAnyTerm(
-  terms: readonly z.infer<typeof NODE_TERM>[],
+  terms: readonly z.infer<typeof NODE_SELECTOR_TERM>[],
   name: string,
   labels: Labels,
 ): boolean {

@@ -44,7 +44,7 @@ const UNITS: Readonly<Record<string, number>> = {
 /**
  * The schema of a Kubernetes quantity such as `500m`, `64M`, `16Gi` or `1e9`, which it converts to a number.
  */
-export const AMOUNT = z.union([z.string(), z.number()]).transform((written, context) => {
+export const RESOURCE_QUANTITY = z.union([z.string(), z.number()]).transform((written, context) => {
   const [, number, unit = ""] =
     /^\+?((?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?)([numk]|[MGTPE]|[KMGTPE]i)?$/.exec(
       String(written).trim(),
@@ -55,7 +55,9 @@ export const AMOUNT = z.union([z.string(), z.number()]).transform((written, cont
 });
 
 /** The schema of an optional Kubernetes quantity in which 0 means unknown, and is converted to undefined. */
-export const QUANTITY = AMOUNT.transform((amount) => amount || undefined).optional();
+export const OPTIONAL_NONZERO_QUANTITY = RESOURCE_QUANTITY.transform(
+  (amount) => amount || undefined,
+).optional();
 
 /** The fields of nodes and other Kubernetes objects that cannot change a result. */
 export const IRRELEVANT_FIELDS: readonly IrrelevantParts[] = [

@@ -12,7 +12,7 @@ import {
 } from "../restrictions.ts";
 import { isStateTaint, tolerates } from "./kubernetes-taints.ts";
 import type { Guest, RunningGuest } from "./kubevirt-guests.ts";
-import { type CheckedCluster, launcherNeedsOf, limitByLauncher } from "./kubevirt-launchers.ts";
+import { type KubevirtCheckContext, launcherNeedsOf, limitByLauncher } from "./kubevirt-launchers.ts";
 
 const ARCHITECTURE = "kubernetes.io/arch";
 const SCHEDULABLE = "kubevirt.io/schedulable";
@@ -25,7 +25,7 @@ const HEARTBEAT_GAP_MAX = 132_000;
 const prefixOf = (kind: string): string => `${kind}.node.kubevirt.io/`;
 
 /** Records whether a running VM can be live-migrated and restarted, and which nodes can take it. */
-export function checkGuest(checked: CheckedCluster, running: RunningGuest): void {
+export function checkGuest(checked: KubevirtCheckContext, running: RunningGuest): void {
   checkMigration(checked, running);
   checkRestart(checked.cluster, running);
   if (checked.nodeOf(running.vm.host) === undefined) return;
@@ -54,7 +54,7 @@ export function drainMethodOf(cluster: InventoryCluster, vm: Vm): "migration" | 
  * Records that nothing migrates off a node whose virt-handler has stopped (virt-handler/migration-source.go).
  * After 300 s without a heartbeat, virt-controller marks such a node as unschedulable (watch/node/node.go).
  */
-export function checkHandlers(cluster: InventoryCluster): void {
+export function checkVirtHandlers(cluster: InventoryCluster): void {
   const nodes = new Map(cluster.nodes?.map((node) => [node.name, node]));
   const newest = maxOf([...nodes.values()], ({ handlerHeartbeat }) => handlerHeartbeat);
   for (const vm of cluster.vms) {
@@ -82,7 +82,7 @@ export function checkHandlers(cluster: InventoryCluster): void {
   }
 }
 
-function checkMigration({ cluster }: CheckedCluster, running: RunningGuest): void {
+function checkMigration({ cluster }: KubevirtCheckContext, running: RunningGuest): void {
   const { vm, guest } = running;
   const condition = guest.status.conditions.find(({ type }) => type === "LiveMigratable");
   recordMissingCheckInputs(cluster, { migration: condition !== undefined });
@@ -119,7 +119,7 @@ function checkRestart(cluster: InventoryCluster, running: RunningGuest): void {
   }
 }
 
-function checkNodeState({ cluster, nodeOf }: CheckedCluster, { vm, guest }: RunningGuest): void {
+function checkNodeState({ cluster, nodeOf }: KubevirtCheckContext, { vm, guest }: RunningGuest): void {
   const { tolerations } = guest.spec;
   limitHosts(cluster, vm, {
     check: "host-state",
@@ -152,7 +152,7 @@ export function namedCpuLabels({ spec: { domain } }: Guest): string[] {
   ];
 }
 
-function checkCpu(checked: CheckedCluster, running: RunningGuest): void {
+function checkCpu(checked: KubevirtCheckContext, running: RunningGuest): void {
   const { cluster, nodeOf } = checked;
   const { vm, guest } = running;
   const own = nodeOf(vm.host)?.labels ?? {};
@@ -178,7 +178,7 @@ function checkCpu(checked: CheckedCluster, running: RunningGuest): void {
  * holds the current node's labels. A restart has no such restriction.
  */
 function checkCpuOfMigration(
-  { cluster, nodeOf }: CheckedCluster,
+  { cluster, nodeOf }: KubevirtCheckContext,
   { vm, guest }: RunningGuest,
   own: KubernetesNode["labels"],
 ): void {

@@ -2,17 +2,17 @@
 
 import { z } from "zod";
 import { grouped } from "../../text/format/grouped.ts";
-import { itemsOf, type Listing } from "../files/listing.ts";
+import { type Listing, parseMatchingItems } from "../files/listing.ts";
 import type { Inventory, Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
-import { isOfKind, LABELS, METADATA, optionalList, QUANTITY } from "./kubernetes.ts";
-import { LABEL_SELECTOR, NODE_TERM } from "./kubernetes-selectors.ts";
+import { isOfKind, LABELS, METADATA, OPTIONAL_NONZERO_QUANTITY, optionalList } from "./kubernetes.ts";
+import { LABEL_SELECTOR, NODE_SELECTOR_TERM } from "./kubernetes-selectors.ts";
 import { TOLERATION } from "./kubernetes-taints.ts";
 
 const text = z.string().optional();
 const count = z.number().optional();
 const anyList = optionalList(z.unknown());
-const SIZE = z.object({ cpu: QUANTITY, memory: QUANTITY }).optional();
+const SIZE = z.object({ cpu: OPTIONAL_NONZERO_QUANTITY, memory: OPTIONAL_NONZERO_QUANTITY }).optional();
 /** The maximum number of replicas in a VM pool or replica set that the import expands to individual VMs. */
 const REPLICAS_MAX = 10_000;
 
@@ -53,7 +53,9 @@ const SPEC = z.object({
           dedicatedCpuPlacement: z.boolean().optional(),
         })
         .optional(),
-      memory: z.object({ guest: QUANTITY, hugepages: z.object({ pageSize: text }).nullish() }).optional(),
+      memory: z
+        .object({ guest: OPTIONAL_NONZERO_QUANTITY, hugepages: z.object({ pageSize: text }).nullish() })
+        .optional(),
       resources: z.object({ requests: SIZE, limits: SIZE }).optional(),
       firmware: z.object({ uuid: text }).optional(),
       devices: orEmpty(
@@ -88,7 +90,7 @@ const SPEC = z.object({
       nodeAffinity: orEmpty(
         z.object({
           requiredDuringSchedulingIgnoredDuringExecution: z
-            .object({ nodeSelectorTerms: optionalList(NODE_TERM) })
+            .object({ nodeSelectorTerms: optionalList(NODE_SELECTOR_TERM) })
             .nullish(),
           preferredDuringSchedulingIgnoredDuringExecution: anyList,
         }),
@@ -130,7 +132,7 @@ const TYPE = z.object({
   metadata: METADATA,
   spec: z.object({
     cpu: z.object({ guest: z.number() }),
-    memory: z.object({ guest: QUANTITY }),
+    memory: z.object({ guest: OPTIONAL_NONZERO_QUANTITY }),
     nodeSelector: LABELS,
   }),
 });
@@ -164,8 +166,8 @@ const isInstance = isOfKind("VirtualMachineInstance");
 
 /** Returns the VMs in `listings`, which must all come from one cluster. */
 export function guestsIn(listings: readonly Listing[], inventory: Inventory): Guest[] {
-  const instances = itemsOf(listings, isInstance, INSTANCE);
-  const listed = itemsOf(listings, isOfKind("VirtualMachine"), MACHINE);
+  const instances = parseMatchingItems(listings, isInstance, INSTANCE);
+  const listed = parseMatchingItems(listings, isOfKind("VirtualMachine"), MACHINE);
   noteReplaced([listed, instances], inventory);
   const typeOf = typeFinder(listings);
   const guests = new Map<string, Guest>();
@@ -173,7 +175,7 @@ export function guestsIn(listings: readonly Listing[], inventory: Inventory): Gu
     const { metadata, spec, status } = machine;
     const type = typeOf(machine);
     const template = spec.template.spec;
-    guests.set(keyOf(machine), {
+    guests.set(namespacedNameOf(machine), {
       metadata: { ...metadata, labels: { ...metadata.labels, ...spec.template.metadata.labels } },
       podLabels: podLabelsOf(metadata.name, spec.template.metadata.labels),
       spec: {
@@ -190,8 +192,8 @@ export function guestsIn(listings: readonly Listing[], inventory: Inventory): Gu
   }
   for (const instance of instances) {
     const { metadata, status } = instance;
-    const machine = guests.get(keyOf(instance));
-    guests.set(keyOf(instance), {
+    const machine = guests.get(namespacedNameOf(instance));
+    guests.set(namespacedNameOf(instance), {
       ...instance,
       podLabels: podLabelsOf(metadata.name, metadata.labels),
       uids: [...(machine?.uids ?? []), metadata.uid],
@@ -203,7 +205,7 @@ export function guestsIn(listings: readonly Listing[], inventory: Inventory): Gu
   return [...guests.values()];
 }
 
-export function keyOf({ metadata }: Pick<Guest, "metadata">): string {
+export function namespacedNameOf({ metadata }: Pick<Guest, "metadata">): string {
   return `${metadata.namespace}/${metadata.name}`;
 }
 
@@ -229,12 +231,17 @@ function poolMembers(listings: readonly Listing[], listed: readonly Pick<Guest, 
       ),
     ),
   );
-  const pools = itemsOf(listings, isOfKind("VirtualMachinePool"), POOL).map(({ metadata, spec }) => ({
-    metadata,
-    spec: { ...spec.virtualMachineTemplate.spec, replicas: spec.replicas },
-  }));
-  return [...pools, ...itemsOf(listings, isOfKind("VirtualMachineInstanceReplicaSet"), REPLICA_SET)]
-    .filter((pool) => !owners.has(keyOf(pool)))
+  const pools = parseMatchingItems(listings, isOfKind("VirtualMachinePool"), POOL).map(
+    ({ metadata, spec }) => ({
+      metadata,
+      spec: { ...spec.virtualMachineTemplate.spec, replicas: spec.replicas },
+    }),
+  );
+  return [
+    ...pools,
+    ...parseMatchingItems(listings, isOfKind("VirtualMachineInstanceReplicaSet"), REPLICA_SET),
+  ]
+    .filter((pool) => !owners.has(namespacedNameOf(pool)))
     .flatMap(({ metadata, spec }) =>
       Array.from({ length: spec.replicas }, (_, i) => ({
         metadata: { ...metadata, name: `${metadata.name}-${i}`, uid: undefined },
@@ -250,9 +257,9 @@ function poolMembers(listings: readonly Listing[], listed: readonly Pick<Guest, 
  */
 function typeFinder(listings: readonly Listing[]): (machine: Machine) => Guest["type"] {
   const types = new Map<string, InstanceType>();
-  for (const type of itemsOf(listings, isOfKind("VirtualMachineInstancetype"), TYPE))
-    types.set(keyOf(type), type.spec);
-  for (const type of itemsOf(listings, isOfKind("VirtualMachineClusterInstancetype"), TYPE))
+  for (const type of parseMatchingItems(listings, isOfKind("VirtualMachineInstancetype"), TYPE))
+    types.set(namespacedNameOf(type), type.spec);
+  for (const type of parseMatchingItems(listings, isOfKind("VirtualMachineClusterInstancetype"), TYPE))
     types.set(type.metadata.name, type.spec);
   return ({ metadata, spec: { instancetype } }) => {
     if (instancetype === undefined) return undefined;
@@ -264,7 +271,7 @@ function typeFinder(listings: readonly Listing[]): (machine: Machine) => Guest["
 
 function noteReplaced(kinds: readonly (readonly Pick<Guest, "metadata">[])[], inventory: Inventory): void {
   const keys = kinds.flatMap((objects) =>
-    grouped(objects, keyOf)
+    grouped(objects, namespacedNameOf)
       .filter(([, same]) => same.some(({ metadata }) => metadata.uid !== same[0].metadata.uid))
       .map(([key]) => key),
   );

@@ -2,13 +2,13 @@
 import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
 import type { InventoryCluster, InventoryHost, Vm } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";
-import { addVmRestriction, type HostTest, limitHosts } from "../restrictions.ts";
+import { addVmRestriction, type HostRequirement, limitHosts } from "../restrictions.ts";
 import type { RunningGuest } from "./kubevirt-guests.ts";
 import { otherRequests } from "./workloads/requests.ts";
 import type { PodManifest, PodTemplateSpec } from "./workloads/schemas.ts";
 
 /** A KubeVirt cluster, with the Kubernetes node behind each of its hosts. */
-export interface CheckedCluster {
+export interface KubevirtCheckContext {
   readonly cluster: InventoryCluster;
   readonly nodeOf: (host: InventoryHost | undefined) => KubernetesNode | undefined;
 }
@@ -67,11 +67,15 @@ export function launcherNeedsFromPod({ metadata }: PodManifest, spec: PodTemplat
  * Restricts `vm` to the nodes that have the labels and resources that its virt-launcher pod needs. A need
  * that the VM's current node does not meet is skipped: an emulated VM, for example, needs no KVM device.
  */
-export function limitByLauncher(checked: CheckedCluster, vm: Vm, { labels, resources }: LauncherNeeds): void {
+export function limitByLauncher(
+  checked: KubevirtCheckContext,
+  vm: Vm,
+  { labels, resources }: LauncherNeeds,
+): void {
   const { cluster, nodeOf } = checked;
   const own = nodeOf(vm.host);
   if (own === undefined) return;
-  const limit = (test: Omit<HostTest, "accepts">, has: (node: KubernetesNode) => boolean): void => {
+  const limit = (test: Omit<HostRequirement, "accepts">, has: (node: KubernetesNode) => boolean): void => {
     if (has(own)) limitHosts(cluster, vm, { ...test, accepts: (host) => has(nodeOf(host) ?? own) });
   };
   for (const [label, value] of Object.entries(labels)) {

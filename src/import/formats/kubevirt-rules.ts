@@ -15,7 +15,7 @@ import {
   requirementsOf,
 } from "./kubernetes-selectors.ts";
 import { namedCpuLabels } from "./kubevirt-checks.ts";
-import { type Guest, keyOf, type PodTerm, type RunningGuest } from "./kubevirt-guests.ts";
+import { type Guest, namespacedNameOf, type PodTerm, type RunningGuest } from "./kubevirt-guests.ts";
 
 type KubevirtNoteCode = keyof typeof KUBEVIRT_NOTES;
 
@@ -89,7 +89,9 @@ export function kubevirtRules(
   for (const [code, applies] of UNUSED_SETTINGS) leaveOut(having(applies), code);
   leaveOutUnchecked(source);
   for (const [code, same] of grouped(unused, (each) => each.code)) {
-    const names = [...new Set(same.map(({ member }) => keyOf(member.guest)))].map((name) => ({ name }));
+    const names = [...new Set(same.map(({ member }) => namespacedNameOf(member.guest)))].map((name) => ({
+      name,
+    }));
     addNote(inventory, code, names, { isPreference: !same.some(({ must }) => must) });
   }
   addNote(

@@ -22,9 +22,9 @@ import type { Format } from "./format.ts";
 import { checkHarvester } from "./harvester-checks.ts";
 import { IRRELEVANT_FIELDS, isKubevirtObject } from "./kubernetes.ts";
 import { noteUnavailableNodes } from "./kubernetes-nodes.ts";
-import { checkGuest, checkHandlers } from "./kubevirt-checks.ts";
+import { checkGuest, checkVirtHandlers } from "./kubevirt-checks.ts";
 import { type HostingCluster, takeHostingClusters } from "./kubevirt-clusters.ts";
-import { type Guest, guestsIn, keyOf } from "./kubevirt-guests.ts";
+import { type Guest, guestsIn, namespacedNameOf } from "./kubevirt-guests.ts";
 import { kubevirtRules } from "./kubevirt-rules.ts";
 
 export const kubevirt: Format = {
@@ -100,12 +100,12 @@ function addKubevirtCluster(source: HostingCluster, isOneOfSeveral: boolean, inv
   const checked = { cluster, nodeOf: (host?: InventoryHost) => host && source.nodes.get(host.name) };
   for (const each of running) checkGuest(checked, each);
   for (const { guest } of running)
-    noteUnknownValues(inventory, "VM", keyOf(guest), [
+    noteUnknownValues(inventory, "VM", namespacedNameOf(guest), [
       [EVICTION_STRATEGIES, guest.spec.evictionStrategy],
       [RUN_STRATEGIES, guest.runStrategy],
     ]);
   if (platform === "harvester") checkHarvester(checked, running);
-  if (inventory.keepsLiveState) checkHandlers(cluster);
+  if (inventory.keepsLiveState) checkVirtHandlers(cluster);
   const [hasNodes, hasNoClaims] = [nodes.length > 0, cluster.vms.every(({ claims }) => !claims?.length)];
   // The inputs that are marked as missing here can still be supplied by the reader of workloads, which runs
   // later.
@@ -127,7 +127,7 @@ function addKubevirtCluster(source: HostingCluster, isOneOfSeveral: boolean, inv
   addNote(
     inventory,
     "kubevirt-vms-not-running",
-    stuck.map((guest) => ({ name: keyOf(guest) })),
+    stuck.map((guest) => ({ name: namespacedNameOf(guest) })),
   );
 }
 

@@ -8,7 +8,7 @@ import type { RawMap } from "../../scenario/paths.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { UsageError } from "../../usage-error.ts";
-import { itemsOf } from "../files/listing.ts";
+import { parseMatchingItems } from "../files/listing.ts";
 import type { Inventory } from "../inventory.ts";
 import { addGeneralNote, addNote } from "../notes/add.ts";
 import type { Format } from "./format.ts";
@@ -76,12 +76,14 @@ export const netbox: Format = {
     },
   ],
   read({ listings }, inventory) {
-    const devices = itemsOf(listings, isDevice, DEVICE);
+    const devices = parseMatchingItems(listings, isDevice, DEVICE);
     if (devices.length === 0)
       throw new UsageError(
         `${listings[0].file}: the NetBox files do not assign hosts to racks; add the response of /api/dcim/devices/`,
       );
-    const locations = new Map(itemsOf(listings, isRack, RACK).map(({ id, location }) => [id, location]));
+    const locations = new Map(
+      parseMatchingItems(listings, isRack, RACK).map(({ id, location }) => [id, location]),
+    );
     const locationOf = ({ location, rack }: Device) => location ?? locations.get(rack?.id ?? -1);
     const locationName = distinctNames(devices, locationOf, ({ site }) => [site?.id]);
     const rackName = distinctNames(
@@ -89,7 +91,7 @@ export const netbox: Format = {
       ({ rack }) => rack,
       (device) => [device.site?.id, locationOf(device)?.id],
     );
-    const allFeeds = itemsOf(listings, isFeed, FEED);
+    const allFeeds = parseMatchingItems(listings, isFeed, FEED);
     const isSwitch = (device: Device) => isActive(device) && TOP_OF_RACK.test(roleOf(device));
     // The feeds of one power panel fail together, so each panel is modeled as a single power feed.
     const feeds = byRack(allFeeds.filter(isActive));

@@ -5,7 +5,7 @@
 
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
-import { itemsOf, type Listing } from "../files/listing.ts";
+import { type Listing, parseMatchingItems } from "../files/listing.ts";
 import {
   addCluster,
   addVm,
@@ -248,7 +248,9 @@ function allPages<T extends { extId: string }>(
   isWanted: (item: RawMap) => boolean,
   shape: z.ZodType<T>,
 ): T[] {
-  return [...new Map(itemsOf(listings, isWanted, shape).map((item) => [item.extId, item])).values()];
+  return [
+    ...new Map(parseMatchingItems(listings, isWanted, shape).map((item) => [item.extId, item])).values(),
+  ];
 }
 
 /**

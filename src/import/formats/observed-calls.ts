@@ -5,7 +5,7 @@ import { z } from "zod";
 import { type RawMap, valueAt } from "../../scenario/paths.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { CallEndpoint, ObservedCall } from "../applications.ts";
-import { itemsOf } from "../files/listing.ts";
+import { parseMatchingItems } from "../files/listing.ts";
 import { columnOf, type InputTable, rowReadersOf } from "../files/table.ts";
 import { INVENTORY_LEVELS, type Inventory } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
@@ -85,10 +85,10 @@ export const observedCalls: Format = {
       ...listings.map((listing) => ({
         file: listing.file,
         calls: [
-          ...itemsOf([listing], isQueryResult, QUERY_RESULT).flatMap(({ data }) =>
+          ...parseMatchingItems([listing], isQueryResult, QUERY_RESULT).flatMap(({ data }) =>
             data.result.map(({ metric }) => metric),
           ),
-          ...itemsOf([listing], (item) => !isQueryResult(item), DEPENDENCY),
+          ...parseMatchingItems([listing], (item) => !isQueryResult(item), DEPENDENCY),
         ].flatMap(callsInSeries),
       })),
     ];

@@ -5,7 +5,7 @@ import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import { type InventoryCluster, type InventoryHost, type InventoryRule, MIB, type Vm } from "../inventory.ts";
 import { addVmRestriction, limitHosts } from "../restrictions.ts";
-import type { NodeInventory } from "./openstack-inventories.ts";
+import type { PlacementInventory } from "./openstack-inventories.ts";
 import type { Flavor, Hypervisor, Server } from "./openstack-lists.ts";
 
 /** A server in the export. `host` holds the resources of the server, even while the server is stopped. */
@@ -81,7 +81,7 @@ export function checkServer(
  */
 export function recordHeldCapacity(
   hypervisors: ReadonlyMap<InventoryHost, Hypervisor>,
-  inventories: ReadonlyMap<InventoryHost, NodeInventory>,
+  inventories: ReadonlyMap<InventoryHost, PlacementInventory>,
   servers: readonly ListedServer[],
   defaultReserve: number,
 ): void {

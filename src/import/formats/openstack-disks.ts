@@ -7,7 +7,7 @@ import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { GIB, type InventoryCluster, type InventoryHost } from "../inventory.ts";
 import { limitHosts } from "../restrictions.ts";
-import type { NodeInventory } from "./openstack-inventories.ts";
+import type { PlacementInventory } from "./openstack-inventories.ts";
 
 /**
  * Keeps each server off the hosts that lack space for its disks. If a host has room for the server but not
@@ -15,7 +15,7 @@ import type { NodeInventory } from "./openstack-inventories.ts";
  */
 export function limitByDiskSpace(
   cluster: InventoryCluster,
-  inventories: ReadonlyMap<InventoryHost, NodeInventory>,
+  inventories: ReadonlyMap<InventoryHost, PlacementInventory>,
 ): void {
   if (![...inventories.values()].some(({ disk }) => disk)) return;
   for (const [source, servers] of grouped(cluster.vms, ({ host }) => host)) {
@@ -38,7 +38,7 @@ export function limitByDiskSpace(
 }
 
 /** Returns the bytes that Placement can still allocate, or Infinity if no inventory limits them. */
-function freeDiskOf({ disk }: Partial<NodeInventory> = {}): number {
+function freeDiskOf({ disk }: Partial<PlacementInventory> = {}): number {
   if (disk === undefined) return Infinity;
   const { total, reserved, allocation_ratio, used = 0 } = disk;
   return ((total - reserved) * allocation_ratio - used) * GIB;

@@ -7,7 +7,7 @@ import { basename } from "node:path";
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { itemsOf, type Listing } from "../files/listing.ts";
+import { type Listing, parseMatchingItems } from "../files/listing.ts";
 import { type Inventory, type InventoryHost, MIB } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { RecognizedFiles } from "./format.ts";
@@ -26,17 +26,17 @@ type Row = z.infer<typeof ROW>;
 const RESOURCE_CLASSES = ["VCPU", "MEMORY_MB", "DISK_GB"];
 
 /** The inventory of one compute node. Memory is in MiB, and disk space in GiB. */
-export interface NodeInventory {
+export interface PlacementInventory {
   readonly cpu: Row;
   readonly memory: Row;
   readonly disk?: Row;
 }
 
-interface ListedInventory extends NodeInventory {
+interface ListedInventory extends PlacementInventory {
   readonly file: string;
 }
 
-export function isInventoryRow(item: RawMap): boolean {
+export function isPlacementInventoryRow(item: RawMap): boolean {
   return "resource_class" in item && "allocation_ratio" in item;
 }
 
@@ -44,12 +44,12 @@ export function isInventoryRow(item: RawMap): boolean {
  * Sets each host's capacity and allocation ratios from its Placement inventory, if the files contain one.
  * Returns the inventories by host.
  */
-export function addInventories(
+export function applyPlacementInventories(
   { listings, unused }: RecognizedFiles,
   hypervisors: ReadonlyMap<InventoryHost, Hypervisor>,
   inventory: Inventory,
-): Map<InventoryHost, NodeInventory> {
-  const found = new Map<InventoryHost, NodeInventory>();
+): Map<InventoryHost, PlacementInventory> {
+  const found = new Map<InventoryHost, PlacementInventory>();
   const unnamed: ListedInventory[] = [];
   for (const listing of listings) {
     const listed = inventoriesIn(listing, unused);
@@ -95,7 +95,9 @@ function limitsOf({ allocation_ratio, reserved }: Row): string {
 
 /** Returns the inventories in a file, each of which has one row for vCPUs and one for memory. */
 function inventoriesIn(listing: Listing, unused: RecognizedFiles["unused"]): ListedInventory[] {
-  const rows = new Map(grouped(itemsOf([listing], isInventoryRow, ROW), (row) => row.resource_class));
+  const rows = new Map(
+    grouped(parseMatchingItems([listing], isPlacementInventoryRow, ROW), (row) => row.resource_class),
+  );
   const [cpus, memories, disks] = RESOURCE_CLASSES.map((name) => rows.get(name) ?? []);
   const isComplete = cpus.length === memories.length;
   for (const name of rows.keys())

@@ -1,7 +1,7 @@
 /** Recognizes and parses the lists that the OpenStack client prints with `-f json`. */
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
-import { itemsOf, type Listing } from "../files/listing.ts";
+import { type Listing, parseMatchingItems } from "../files/listing.ts";
 import type { Enumeration } from "./enumerations.ts";
 
 const id = z.union([z.string(), z.number()]).transform(String);
@@ -35,7 +35,7 @@ const properties = z
 function listOf<T>(mark: (item: RawMap) => boolean, shape: z.ZodType<T>) {
   // Remove duplicates, because lists that were requested by page or by project can overlap.
   const distinct = (items: T[]) => [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
-  return { mark, in: (listings: readonly Listing[]) => distinct(itemsOf(listings, mark, shape)) };
+  return { mark, in: (listings: readonly Listing[]) => distinct(parseMatchingItems(listings, mark, shape)) };
 }
 
 export const HYPERVISORS = listOf(
@@ -83,7 +83,7 @@ export const FLAVORS = listOf(
     Properties: properties.optional(),
   }),
 );
-export const GROUPS = listOf(
+export const SERVER_GROUPS = listOf(
   (item) => "ID" in item && ("Policy" in item || "Policies" in item),
   z.object({
     ID: id,
@@ -103,7 +103,7 @@ export const AGGREGATES = listOf(
     Properties: properties.optional(),
   }),
 );
-export const SERVICES = listOf(
+export const COMPUTE_SERVICES = listOf(
   (item) => /^nova-/.test(String(item.Binary)) && "Host" in item,
   z.object({ Binary: z.string(), Host: z.string(), Zone: text, Status: text, State: text }),
 );

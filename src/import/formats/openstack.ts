@@ -40,17 +40,17 @@ import {
   STOPPED_STATES,
 } from "./openstack-checks.ts";
 import { limitByDiskSpace } from "./openstack-disks.ts";
-import { addInventories, isInventoryRow } from "./openstack-inventories.ts";
+import { applyPlacementInventories, isPlacementInventoryRow } from "./openstack-inventories.ts";
 import {
   AGGREGATES,
+  COMPUTE_SERVICES,
   FLAVORS,
   type Flavor,
-  GROUPS,
   HYPERVISORS,
   type Hypervisor,
   OPENSTACK_VALUES,
+  SERVER_GROUPS,
   SERVERS,
-  SERVICES,
   type Server,
 } from "./openstack-lists.ts";
 
@@ -74,9 +74,10 @@ export const openstack: Format = {
   title: "OpenStack",
   unusedNote: "not-used-openstack",
   knowsListing: ({ items }) =>
-    [HYPERVISORS, SERVERS, FLAVORS, GROUPS, AGGREGATES, SERVICES].some(({ mark }) => items.some(mark)) ||
-    items.some(isInventoryRow),
-  isNamedByFile: ({ items }) => items.some(isInventoryRow),
+    [HYPERVISORS, SERVERS, FLAVORS, SERVER_GROUPS, AGGREGATES, COMPUTE_SERVICES].some(({ mark }) =>
+      items.some(mark),
+    ) || items.some(isPlacementInventoryRow),
+  isNamedByFile: ({ items }) => items.some(isPlacementInventoryRow),
   irrelevant: [
     {
       reason: "Addresses, owners and descriptions do not affect placement or recovery.",
@@ -130,7 +131,7 @@ export const openstack: Format = {
       cloud,
       servers.map(({ vm }) => vm),
     );
-    const inventories = addInventories(files, hypervisors, inventory);
+    const inventories = applyPlacementInventories(files, hypervisors, inventory);
     const defaultReserve = platformDefaultsOf("openstack").hosts.any.reserved?.memory ?? 0;
     recordHeldCapacity(hypervisors, inventories, servers, defaultReserve);
     limitByDiskSpace(cluster, inventories);
@@ -163,9 +164,9 @@ function recordLists(
   const aggregates = AGGREGATES.in(listings);
   const zones = new Set(cluster.hosts.map(({ place }) => place.zone));
   recordMissingCheckInputs(cluster, {
-    rules: GROUPS.in(listings).length > 0 || isEmpty("group"),
+    rules: SERVER_GROUPS.in(listings).length > 0 || isEmpty("group"),
     aggregates: aggregates.length > 0 ? aggregates.every(({ Hosts }) => Hosts) : isEmpty("aggregate"),
-    "host-state": SERVICES.in(listings).length > 0,
+    "host-state": COMPUTE_SERVICES.in(listings).length > 0,
     zones: zones.size === 1 || cluster.vms.every(({ isPinnedToZone }) => isPinnedToZone !== undefined),
     flavors: servers.every(({ runs, flavor }) => !runs || flavor?.Properties),
   });
@@ -245,7 +246,7 @@ function addHosts(
 
 /** Reads the zones of the compute services, and notes the hosts that are down or disabled. */
 function addServices({ listings, inventory, listed }: Cloud): void {
-  const services = SERVICES.in(listings).filter(({ Binary }) => Binary === "nova-compute");
+  const services = COMPUTE_SERVICES.in(listings).filter(({ Binary }) => Binary === "nova-compute");
   for (const { Host, Zone } of services) {
     const host = listed(Host);
     if (host !== undefined) host.place = { zone: Zone ?? host.place.zone };
@@ -390,7 +391,7 @@ function checkUsedVcpus({ listings, inventory }: Cloud, servers: readonly Vm[]):
 function rulesOf({ listings, cluster, inventory }: Cloud, servers: readonly ListedServer[]): InventoryRule[] {
   const serverWithId = new Map(servers.map((each) => [each.server.ID, each]));
   const [withoutMembers, incomplete, limited, shared]: { name: string }[][] = [[], [], [], []];
-  const groups = lastOfEach(GROUPS.in(listings), ({ ID }) => ID, "server group", inventory);
+  const groups = lastOfEach(SERVER_GROUPS.in(listings), ({ ID }) => ID, "server group", inventory);
   const rules = groups.flatMap(({ Name: name, Policy, Policies, Rules, Members }): InventoryRule[] => {
     if (Members === undefined) {
       withoutMembers.push({ name });

@@ -12,7 +12,13 @@ import {
   normalizeHeading,
   rowReadersOf,
 } from "../files/table.ts";
-import { INVENTORY_LEVELS, type Inventory, type Level, type Place, type Supply } from "../inventory.ts";
+import {
+  type HostSupplyKind,
+  INVENTORY_LEVELS,
+  type Inventory,
+  type LocationLevel,
+  type Place,
+} from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { Format } from "./format.ts";
 
@@ -24,7 +30,7 @@ function withSuffixes(
   return [...headings, ...suffixes.flatMap((suffix) => headings.map((heading) => `${heading} ${suffix}`))];
 }
 
-const COLUMNS: ColumnHeadings<"host" | Level> = {
+const COLUMNS: ColumnHeadings<"host" | LocationLevel> = {
   host: withSuffixes(
     [
       "host",
@@ -55,7 +61,7 @@ const COLUMNS: ColumnHeadings<"host" | Level> = {
  * The heading patterns for switch and power feed columns, in order of preference. Only the first matching
  * pattern is used. Otherwise a PDU and its feed would look redundant, although a host needs both.
  */
-const SUPPLY_HEADINGS: Readonly<Record<Supply, readonly RegExp[]>> = {
+const SUPPLY_HEADINGS: Readonly<Record<HostSupplyKind, readonly RegExp[]>> = {
   switch: [
     "switch(?:es)?|tors?|(?:tor|topofrack)switch(?:es)?",
     "(?:uplink|leaf|access|network)switch(?:es)?",
@@ -150,7 +156,7 @@ interface SupplyColumn {
   readonly isPower: boolean;
 }
 
-function supplyColumns({ header }: InputTable, supply: Supply): SupplyColumn[] {
+function supplyColumns({ header }: InputTable, supply: HostSupplyKind): SupplyColumn[] {
   const headings = header.map(normalizeHeading);
   const pattern = SUPPLY_HEADINGS[supply].find((candidate) =>
     headings.some((heading) => candidate.test(heading)),

@@ -5,7 +5,7 @@
 
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
-import { itemsOf, type Listing } from "../files/listing.ts";
+import { type Listing, parseMatchingItems } from "../files/listing.ts";
 import type { Inventory, InventoryCluster, InventoryRule } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { noteUnknownValues } from "./enumerations.ts";
@@ -47,7 +47,7 @@ export function haRules(
   cluster: InventoryCluster,
   inventory: Inventory,
 ): InventoryRule[] {
-  const rules = [...itemsOf(listings, isRule, RULE), ...groupRules(listings, inventory)].filter(
+  const rules = [...parseMatchingItems(listings, isRule, RULE), ...groupRules(listings, inventory)].filter(
     ({ disable }) => !disable,
   );
   const ranked = rules.filter(
@@ -66,8 +66,8 @@ export function haRules(
 
 /** Converts HA groups to the node affinity rules that replace them in Proxmox VE 9. */
 function groupRules(listings: readonly Listing[], inventory: Inventory): Rule[] {
-  const groups = itemsOf(listings, isGroup, GROUP);
-  const resources = itemsOf(listings, isHaResource, RESOURCE);
+  const groups = parseMatchingItems(listings, isGroup, GROUP);
+  const resources = parseMatchingItems(listings, isHaResource, RESOURCE);
   const usable = resources.length > 0 ? groups : [];
   const names = new Set([...groups, ...resources].flatMap(({ group }) => group || []));
   for (const { group } of usable) names.delete(group);

@@ -7,7 +7,7 @@ import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { UsageError } from "../../usage-error.ts";
-import { itemsOf, type Listing } from "../files/listing.ts";
+import { type Listing, parseMatchingItems } from "../files/listing.ts";
 import {
   addCluster,
   addVm,
@@ -153,7 +153,7 @@ function clusterOf(listings: readonly Listing[], name: string, inventory: Invent
     hosts: 'the output of "pvesh get /cluster/resources", run without --type while all nodes are online',
   };
   const cluster = addCluster(inventory, { name, platform: "proxmox", sizesIn });
-  const nodes = itemsOf(listings, isOfType("node"), NODE);
+  const nodes = parseMatchingItems(listings, isOfType("node"), NODE);
   for (const { node, maxcpu, maxmem, mem } of nodes)
     Object.assign(findOrAddHost(cluster, node), {
       cores: maxcpu || undefined,
@@ -175,12 +175,12 @@ function clusterOf(listings: readonly Listing[], name: string, inventory: Invent
     "offline-hosts",
     unavailable.map(({ node }) => ({ name: node })),
   );
-  const storages = itemsOf(listings, isOfType("storage"), STORAGE).filter(({ content = "images" }) =>
-    /images|rootdir/.test(content),
+  const storages = parseMatchingItems(listings, isOfType("storage"), STORAGE).filter(
+    ({ content = "images" }) => /images|rootdir/.test(content),
   );
   const storage = storageOf(storages, inventory);
   const unsettled: Vm[] = [];
-  for (const guest of itemsOf(listings, isOfType("qemu", "lxc"), GUEST)) {
+  for (const guest of parseMatchingItems(listings, isOfType("qemu", "lxc"), GUEST)) {
     const { vmid, maxcpu, cpu } = guest;
     const vm: Vm = {
       name: guest.name ?? String(vmid),

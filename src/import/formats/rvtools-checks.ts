@@ -5,7 +5,7 @@ import type { InventoryCluster, InventoryHost } from "../inventory.ts";
 import { addVmRestriction, limitMigration, recordMissingCheckInputs } from "../restrictions.ts";
 import { DatastoreChecks } from "./rvtools-datastores.ts";
 import { checkHardware, type HostRows } from "./rvtools-hardware.ts";
-import type { RowsOfVm } from "./rvtools-joins.ts";
+import type { VmRowsLookup } from "./rvtools-joins.ts";
 import { NetworkChecks } from "./rvtools-networks.ts";
 import {
   type HostReference,
@@ -15,16 +15,16 @@ import {
   type SheetRecord,
   type VmColumn,
 } from "./rvtools-sheets.ts";
-import { datastoreIn, type RvtoolsVm, type VmDetails } from "./rvtools-vms.ts";
+import { datastoreNameInPath, type RvtoolsVm, type VmDetails } from "./rvtools-vms.ts";
 
 /** The parts of an RVTools export that the checks of VMs read. */
-export interface CheckedExport {
+export interface RvtoolsCheckContext {
   readonly clusters: readonly InventoryCluster[];
   readonly vms: readonly RvtoolsVm[];
   readonly details: VmDetails;
   readonly hostRows: HostRows;
   readonly rowsOf: <K extends string>(sheet: Sheet<K>) => RowReader<K>[];
-  readonly rowsOfVm: <K extends string>(sheet: Sheet<K | VmColumn>) => RowsOfVm<RowReader<K | VmColumn>>;
+  readonly rowsOfVm: <K extends string>(sheet: Sheet<K | VmColumn>) => VmRowsLookup<RowReader<K | VmColumn>>;
   /**
    * Returns whether the export has `sheet` with all `columns`. A sheet that is present but entirely empty
    * also passes.
@@ -33,7 +33,7 @@ export interface CheckedExport {
   readonly hostIn: (row: HostReference) => InventoryHost | undefined;
 }
 
-export function checkVms(checked: CheckedExport): void {
+export function checkVms(checked: RvtoolsCheckContext): void {
   const { clusters, vms, details, hostRows, rowsOf, rowsOfVm, has, hostIn } = checked;
   const datastores = new DatastoreChecks(details);
   const networks = new NetworkChecks({
@@ -83,7 +83,7 @@ function checkDrive(running: RvtoolsVm, drive: SheetRecord<"vCD">, datastores: D
   if (!isCellSet(drive.text("connected"))) return;
   const { vm, cluster } = running;
   const backing = drive.text("backing") ?? "";
-  const datastore = datastoreIn(backing.replace(/^[^[]*/, ""));
+  const datastore = datastoreNameInPath(backing.replace(/^[^[]*/, ""));
   if (datastore !== "") {
     const test = datastores.mountTest(running, datastore, "media");
     const messageSuffix = `has a connected image on ${datastore}, which no other host mounts`;
@@ -109,7 +109,7 @@ function checkDrive(running: RvtoolsVm, drive: SheetRecord<"vCD">, datastores: D
 }
 
 /** Records which checks cannot run because the export lacks the sheets or columns that they need. */
-function recordSheets(cluster: InventoryCluster, { has, hostRows }: CheckedExport): void {
+function recordSheets(cluster: InventoryCluster, { has, hostRows }: RvtoolsCheckContext): void {
   const rows = cluster.hosts.map((host) => hostRows.get(host));
   const allHave = (key: "maxEvc" | "currentEvc" | "cpuModel" | "vmotion" | "maintenance"): boolean =>
     rows.every((row) => row?.text(key) !== undefined);

@@ -3,7 +3,7 @@ import { pluralize } from "../../text/format/format.ts";
 import type { InventoryCluster, InventoryHost } from "../inventory.ts";
 import { recordMissingCheckInputs } from "../restrictions.ts";
 import type { HostRows } from "./rvtools-hardware.ts";
-import { checkClusterAgents } from "./rvtools-recovery.ts";
+import { checkVclsVms } from "./rvtools-recovery.ts";
 import { isCellSet, type SheetRecord } from "./rvtools-sheets.ts";
 import { isPoweredOn } from "./rvtools-vms.ts";
 
@@ -17,7 +17,7 @@ export interface ClusterRows {
 export function checkCluster(cluster: InventoryCluster, rows: ClusterRows): void {
   for (const host of cluster.hosts) checkHost(cluster, host, rows);
   const { clusterRow, vmRows } = rows;
-  checkClusterAgents(
+  checkVclsVms(
     cluster,
     cluster.hosts.flatMap((host) => vmRows.get(host) ?? []),
   );

@@ -11,7 +11,7 @@ import type { SheetRecord } from "./rvtools-sheets.ts";
 import type { VmDetails } from "./rvtools-vms.ts";
 
 /** A VM with the row that reports its used space. */
-export interface StoredVm {
+export interface VmWithStorageRow {
   readonly row: SheetRecord<"vInfo">;
   readonly vm: Vm;
   cluster: InventoryCluster | undefined;
@@ -34,7 +34,11 @@ const RAW_SHARE = 0.7;
 /**
  * Reduces the disk size of each VM on vSAN to the size of its data, and records the remainder as its copies.
  */
-export function removeVsanCopies(inventory: Inventory, vms: readonly StoredVm[], details: VmDetails): void {
+export function removeVsanCopies(
+  inventory: Inventory,
+  vms: readonly VmWithStorageRow[],
+  details: VmDetails,
+): void {
   const onVsan = vms.filter(
     ({ row, vm }) => vm.settings.storage === "vsan" && (row.number("disk") ?? row.number("provisioned")),
   );
@@ -60,7 +64,7 @@ export function removeVsanCopies(inventory: Inventory, vms: readonly StoredVm[],
  * Returns the raw space per byte of data that is typical of a cluster's VMs, or undefined if the export does
  * not show it.
  */
-function usualFactor(vms: readonly StoredVm[], details: VmDetails): number | undefined {
+function usualFactor(vms: readonly VmWithStorageRow[], details: VmDetails): number | undefined {
   const [{ row: first, cluster }] = vms;
   const factors = vms.flatMap(({ row }) => factorOf(row) ?? []).sort((a, b) => a - b);
   if (factors.length === 0) {

@@ -4,9 +4,14 @@ import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import type { InventoryCluster, InventoryDatastore, Vm } from "../inventory.ts";
-import { addVmRestriction, type HostTest, limitHosts, recordMissingCheckInputs } from "../restrictions.ts";
-import { isCellSet, isTotal, type SheetRecord } from "./rvtools-sheets.ts";
-import { datastoreIn, type RvtoolsVm, type VmDetails } from "./rvtools-vms.ts";
+import {
+  addVmRestriction,
+  type HostRequirement,
+  limitHosts,
+  recordMissingCheckInputs,
+} from "../restrictions.ts";
+import { isCellSet, isTotalsRow, type SheetRecord } from "./rvtools-sheets.ts";
+import { datastoreNameInPath, type RvtoolsVm, type VmDetails } from "./rvtools-vms.ts";
 
 type DatastoreRow = SheetRecord<"vDatastore">;
 
@@ -22,8 +27,8 @@ export class DatastoreChecks {
   /** Checks the datastore of each file of a VM. `disks` are its rows in the vDisk sheet. */
   check(running: RvtoolsVm, disks: readonly SheetRecord<"vDisk">[]): void {
     const { row, vm, cluster } = running;
-    const home = datastoreIn(row.text("path"));
-    for (const name of new Set([home, ...disks.map((disk) => datastoreIn(disk.text("path")))])) {
+    const home = datastoreNameInPath(row.text("path"));
+    for (const name of new Set([home, ...disks.map((disk) => datastoreNameInPath(disk.text("path")))])) {
       const check = name === home ? "datastores" : "disks";
       if (name === "") {
         recordMissingCheckInputs(cluster, { [check]: false });
@@ -55,7 +60,7 @@ export class DatastoreChecks {
   addUnused(cluster: InventoryCluster, rows: readonly DatastoreRow[]): void {
     for (const row of rows) {
       const name = row.text("name");
-      if (name !== undefined && row.number("hosts") !== 1 && !isTotal(row, "type"))
+      if (name !== undefined && row.number("hosts") !== 1 && !isTotalsRow(row, "type"))
         this.#datastoreIn(cluster, name, undefined);
     }
   }
@@ -65,7 +70,7 @@ export class DatastoreChecks {
    * identify these hosts, it records the missing input and returns undefined. It also records a doubt if too
    * few hosts mount the datastore to cover the cluster.
    */
-  mountTest({ row, vm, cluster }: RvtoolsVm, name: string, check: CheckName): HostTest | undefined {
+  mountTest({ row, vm, cluster }: RvtoolsVm, name: string, check: CheckName): HostRequirement | undefined {
     const rows = this.#details.datastoreRows(row, name);
     const count = rows.length === 1 ? rows[0].number("hosts") : undefined;
     const refusal = refusalForLackOf(`its datastore ${name}`);

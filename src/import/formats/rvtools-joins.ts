@@ -6,7 +6,7 @@ import type { SheetRecord, VmColumn } from "./rvtools-sheets.ts";
 
 type VmRow = SheetRecord<"vInfo">;
 export type RowOfVm = Pick<RowReader<VmColumn>, "text">;
-export type RowsOfVm<R> = (vm: VmRow) => readonly R[];
+export type VmRowsLookup<R> = (vm: VmRow) => readonly R[];
 
 const WHERE = ["datacenter", "cluster", "host"] as const;
 
@@ -36,7 +36,7 @@ export class VmJoins {
    * Matches `rows` to VMs, and returns a function that looks up the rows of a VM. Rows that match no VM are
    * added to `unmatched`.
    */
-  join<R extends RowOfVm>(rows: readonly R[]): RowsOfVm<R> {
+  join<R extends RowOfVm>(rows: readonly R[]): VmRowsLookup<R> {
     const matches = rows.flatMap((row) => {
       const vms = this.#vmsOf(row);
       if (vms.length === 0) this.unmatched.add(row);

@@ -2,8 +2,8 @@
 import type { InventoryCluster } from "../inventory.ts";
 import { addVmRestriction } from "../restrictions.ts";
 import { isCellSet, type SheetRecord } from "./rvtools-sheets.ts";
-import { isClusterAgent, isPoweredOn, type RvtoolsVm } from "./rvtools-vms.ts";
-import { stopDrsWithoutAgents } from "./vsphere.ts";
+import { isPoweredOn, isVclsVm, type RvtoolsVm } from "./rvtools-vms.ts";
+import { recordDrsOutageWithoutVcls } from "./vsphere.ts";
 
 export function checkRestarts(vms: readonly RvtoolsVm[]): void {
   for (const { row, vm, cluster } of vms) {
@@ -28,7 +28,8 @@ export function checkRestarts(vms: readonly RvtoolsVm[]): void {
  * Records that DRS has stopped if all vCLS VMs among `rows` are off (Broadcom, article 317709). If none is
  * listed, nothing is recorded, because many users lack permission to see them.
  */
-export function checkClusterAgents(cluster: InventoryCluster, rows: readonly SheetRecord<"vInfo">[]): void {
-  const agents = rows.filter(isClusterAgent);
-  if (agents.length > 0 && !agents.some(isPoweredOn)) stopDrsWithoutAgents(cluster, "its vCLS VMs are off");
+export function checkVclsVms(cluster: InventoryCluster, rows: readonly SheetRecord<"vInfo">[]): void {
+  const agents = rows.filter(isVclsVm);
+  if (agents.length > 0 && !agents.some(isPoweredOn))
+    recordDrsOutageWithoutVcls(cluster, "its vCLS VMs are off");
 }

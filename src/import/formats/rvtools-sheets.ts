@@ -278,7 +278,7 @@ export function sheetOf({ file, sheet, header }: Head): Sheet | undefined {
  * Returns true if a table looks like one of the dozen other sheets of an RVTools export, which are
  * ignored.
  */
-export function isOtherSheet({ file, header }: Head): boolean {
+export function isIgnoredRvtoolsSheet({ file, header }: Head): boolean {
   const isMarked = header.some((heading) => /(visdkserver|powerstate)$/.test(normalizeHeading(heading)));
   return isMarked || /^RVTools_tab/i.test(basename(file));
 }
@@ -300,7 +300,10 @@ export function isEmptyOrOneOf(text: string | undefined, ...values: string[]): b
  * Returns whether `row` is a totals row that a user added: its name contains a word such as "total", and its
  * cells in the columns `marks` are empty.
  */
-export function isTotal<K extends string>(row: Pick<RowReader<K | "name">, "text">, ...marks: K[]): boolean {
+export function isTotalsRow<K extends string>(
+  row: Pick<RowReader<K | "name">, "text">,
+  ...marks: K[]
+): boolean {
   const isBare = marks.every((key) => row.text(key) === undefined);
   return isBare && /\b((sub)?totals?|sum|summe|gesamt|ergebnis)\b/i.test(row.text("name") ?? "");
 }

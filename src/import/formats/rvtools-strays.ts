@@ -4,9 +4,9 @@ import { nameList } from "../../text/format/name-list.ts";
 import { forDisplay } from "../files/table.ts";
 import type { Inventory } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
-import type { CheckedExport } from "./rvtools-checks.ts";
+import type { RvtoolsCheckContext } from "./rvtools-checks.ts";
 import type { RowOfVm } from "./rvtools-joins.ts";
-import { isTotal, SHEETS } from "./rvtools-sheets.ts";
+import { isTotalsRow, SHEETS } from "./rvtools-sheets.ts";
 import { isPoweredOn } from "./rvtools-vms.ts";
 
 const NAMES_MAX = 3;
@@ -17,10 +17,12 @@ const NAMES_MAX = 3;
  */
 export function reportUnmatchedRows(
   inventory: Inventory,
-  { clusters, hostIn, rowsOf }: CheckedExport,
+  { clusters, hostIn, rowsOf }: RvtoolsCheckContext,
   unmatched: Iterable<RowOfVm>,
 ): void {
-  const ofVms = [...unmatched].filter((row) => row.text("name") && !isTotal(row, "power", "host", "cluster"));
+  const ofVms = [...unmatched].filter(
+    (row) => row.text("name") && !isTotalsRow(row, "power", "host", "cluster"),
+  );
   const ofHosts = [...rowsOf(SHEETS.vNIC), ...rowsOf(SHEETS.vPort)].filter((row) => !hostIn(row));
   const distinct = (names: readonly (string | undefined)[]): string[] => [
     ...new Set(names.flatMap((name) => name ?? [])),

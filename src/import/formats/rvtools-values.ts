@@ -2,7 +2,7 @@
 import type { RowReader } from "../files/table.ts";
 import type { Inventory, InventoryCluster } from "../inventory.ts";
 import { type Enumeration, knownValueOf, noteUnknownValues } from "./enumerations.ts";
-import type { CheckedExport } from "./rvtools-checks.ts";
+import type { RvtoolsCheckContext } from "./rvtools-checks.ts";
 import { SHEETS, type SheetRecord } from "./rvtools-sheets.ts";
 import { LIST_SEPARATOR } from "./rvtools-vms.ts";
 import { VSPHERE_VALUES } from "./vsphere-enumerations.ts";
@@ -26,9 +26,9 @@ function cellsOf<K extends EnumeratedKey>(
   return keys.map((key) => [VSPHERE_VALUES[key], row?.text(key)]);
 }
 
-export function checkValues(
+export function noteUnknownRvtoolsValues(
   inventory: Inventory,
-  { vms, details, hostRows, rowsOfVm }: CheckedExport,
+  { vms, details, hostRows, rowsOfVm }: RvtoolsCheckContext,
   clusterRows: ReadonlyMap<InventoryCluster, SheetRecord<"vCluster">>,
 ): void {
   const disksOf = rowsOfVm(SHEETS.vDisk);

@@ -1,6 +1,6 @@
 /** Reads the VMs of an RVTools export: their sizes, reservations, storage and rules. */
 
-import { APPLIANCE } from "../../catalog/appliances.ts";
+import { VMWARE_APPLIANCE_MARKERS } from "../../catalog/appliances.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { normalizeHeading, type RowReader } from "../files/table.ts";
@@ -12,7 +12,7 @@ import {
   type Vm,
 } from "../inventory.ts";
 import { narrowCandidates } from "./narrowed.ts";
-import type { RowsOfVm } from "./rvtools-joins.ts";
+import type { VmRowsLookup } from "./rvtools-joins.ts";
 import { SHEETS, type SheetRecord } from "./rvtools-sheets.ts";
 import { restartSettings } from "./vsphere.ts";
 
@@ -33,8 +33,8 @@ export class VmDetails {
   readonly #mounts = new Map<SheetRecord<"vDatastore">, readonly string[]>();
 
   constructor(
-    cpuRowsOf: RowsOfVm<SheetRecord<"vCPU">>,
-    memoryRowsOf: RowsOfVm<SheetRecord<"vMemory">>,
+    cpuRowsOf: VmRowsLookup<SheetRecord<"vCPU">>,
+    memoryRowsOf: VmRowsLookup<SheetRecord<"vMemory">>,
     datastores: SheetRecord<"vDatastore">[],
   ) {
     this.cpu = (row) => cpuRowsOf(row).at(0);
@@ -64,8 +64,9 @@ export class VmDetails {
       folder: row.text("folder"),
       tags: [
         ...new Set([row, this.cpu(row), this.memory(row)].flatMap((each) => (each ? tagsOf(each) : []))),
-        ...(APPLIANCE.possibleName.test(name) && APPLIANCE.system.test(row.text("system") ?? "")
-          ? [APPLIANCE.tag]
+        ...(VMWARE_APPLIANCE_MARKERS.possibleName.test(name) &&
+        VMWARE_APPLIANCE_MARKERS.system.test(row.text("system") ?? "")
+          ? [VMWARE_APPLIANCE_MARKERS.tag]
           : []),
       ],
       cpu: row.number("cpu"),
@@ -133,13 +134,13 @@ function usedMemoryOf(row: SheetRecord<"vMemory"> | undefined): number | undefin
 }
 
 /** Returns the name of the datastore in a path such as `[datastore] folder/name.vmx`, or an empty text. */
-export function datastoreIn(path = ""): string {
+export function datastoreNameInPath(path = ""): string {
   return /^\[([^\]]*)\]/.exec(path)?.[1] ?? "";
 }
 
 /** Returns the name of the datastore that holds a VM's configuration. */
 export function datastoreOf(row: SheetRecord<"vInfo">): string {
-  return datastoreIn(row.text("path"));
+  return datastoreNameInPath(row.text("path"));
 }
 
 /**
@@ -160,7 +161,9 @@ function tagsOf(row: Pick<RowReader<"annotation" | "datacenter">, "between" | "t
       const own = cell.split(LIST_SEPARATOR).map((tag) => `${category.replace(/^v\w+?_tags_/, "")}=${tag}`);
       return own.some((tag) => NOT_A_TAG.test(tag)) ? [] : own;
     });
-  return APPLIANCE.annotation.test(row.text("annotation") ?? "") ? [...tags, APPLIANCE.tag] : tags;
+  return VMWARE_APPLIANCE_MARKERS.annotation.test(row.text("annotation") ?? "")
+    ? [...tags, VMWARE_APPLIANCE_MARKERS.tag]
+    : tags;
 }
 
 const KNOWN_HEADINGS = new Set(
@@ -179,7 +182,7 @@ function kindOf(datastore: SheetRecord<"vDatastore">): string {
   return datastore.number("hosts") === 1 && !/nfs/i.test(type ?? "") ? "local" : "shared";
 }
 
-export function nameOf(row: SheetRecord<"vInfo">): { name: string } {
+export function namedItemOfRow(row: SheetRecord<"vInfo">): { name: string } {
   return { name: row.text("name") ?? "" };
 }
 
@@ -188,7 +191,7 @@ export function mebibytesToBytes(mebibytes: number | undefined): number | undefi
 }
 
 /** Returns true for a VM of vSphere Cluster Services (vCLS). */
-export function isClusterAgent(row: SheetRecord<"vInfo">): boolean {
+export function isVclsVm(row: SheetRecord<"vInfo">): boolean {
   return /^vCLS\b/.test(row.text("name") ?? "");
 }
 
@@ -207,7 +210,7 @@ export function exclusionReasonOf(row: SheetRecord<"vInfo">): ExclusionReason | 
   if (!/^(powered ?)?(on|off)$|^suspended$/i.test(power))
     throw row.errorAt("power", "is not a power state; use poweredOn, poweredOff or suspended");
   if (!isPoweredOn(row)) return "powered off";
-  if (isClusterAgent(row)) return "vCLS agent";
+  if (isVclsVm(row)) return "vCLS agent";
   return row.number("cpu") && row.number("memory") ? undefined : "without a size";
 }
 

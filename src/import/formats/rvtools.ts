@@ -18,16 +18,16 @@ import {
 import { addGeneralNote, addNote } from "../notes/add.ts";
 import type { Format } from "./format.ts";
 import { narrowCandidates } from "./narrowed.ts";
-import { type CheckedExport, checkVms } from "./rvtools-checks.ts";
+import { checkVms, type RvtoolsCheckContext } from "./rvtools-checks.ts";
 import { checkCluster } from "./rvtools-clusters.ts";
-import { removeVsanCopies, type StoredVm } from "./rvtools-copies.ts";
+import { removeVsanCopies, type VmWithStorageRow } from "./rvtools-copies.ts";
 import { VmJoins } from "./rvtools-joins.ts";
 import { checkRestarts } from "./rvtools-recovery.ts";
 import {
   type HostReference,
   isCellSet,
-  isOtherSheet,
-  isTotal,
+  isIgnoredRvtoolsSheet,
+  isTotalsRow,
   SHEETS,
   type Sheet,
   type SheetRecord,
@@ -35,12 +35,12 @@ import {
 } from "./rvtools-sheets.ts";
 import { reportUnmatchedRows } from "./rvtools-strays.ts";
 import { IRRELEVANT_RVTOOLS_PARTS, noteUnmodeled } from "./rvtools-unused.ts";
-import { checkValues, toVsphereSpelling } from "./rvtools-values.ts";
+import { noteUnknownRvtoolsValues, toVsphereSpelling } from "./rvtools-values.ts";
 import {
   exclusionReasonOf,
   hasUnpairedRules,
   mebibytesToBytes,
-  nameOf,
+  namedItemOfRow,
   type RvtoolsVm,
   rulesOf,
   VmDetails,
@@ -50,7 +50,7 @@ import { applyClusterConfig, type ClusterConfig, clusterSettings, restartSetting
 export const rvtools: Format = {
   title: "RVTools",
   unusedNote: "not-used-rvtools",
-  knowsTable: (table) => sheetOf(table) !== undefined || isOtherSheet(table),
+  knowsTable: (table) => sheetOf(table) !== undefined || isIgnoredRvtoolsSheet(table),
   read({ tables }, inventory) {
     const exports = grouped(tables, ({ file, sheet }) => (sheet === undefined ? dirname(file) : file));
     for (const [source, exportTables] of exports) new RvtoolsExport(source, exportTables, inventory).read();
@@ -130,7 +130,7 @@ class RvtoolsExport {
     this.#tables = tables;
     this.#inventory = inventory;
     const rows = this.#rows(SHEETS.vHost, "name").filter(
-      (row) => row.text("name") !== undefined && !isTotal(row, "id", "version", ...CLUSTER_KEY),
+      (row) => row.text("name") !== undefined && !isTotalsRow(row, "id", "version", ...CLUSTER_KEY),
     );
     const byIdentity = grouped(rows, (row) => keyOf(row, "name", "id", ...CLUSTER_KEY).toLowerCase());
     this.#hosts = byIdentity.map(([, [row]]) => ({ host: hostOf(row), row }));
@@ -156,9 +156,9 @@ class RvtoolsExport {
         ? keyOf(row, "name", "id", "server", "uuid")
         : keyOf(row, "name", "id", "host", ...CLUSTER_KEY),
     ).map(([, rows]) => rows);
-    const duplicates = rowsByVm.flatMap((rows) => rows.slice(1).map(nameOf));
+    const duplicates = rowsByVm.flatMap((rows) => rows.slice(1).map(namedItemOfRow));
     addNote(this.#inventory, "duplicate-vinfo-rows", duplicates);
-    const rows = rowsByVm.map(([row]) => row).filter((row) => !isTotal(row, "power", "host", "cluster"));
+    const rows = rowsByVm.map(([row]) => row).filter((row) => !isTotalsRow(row, "power", "host", "cluster"));
     this.#addHosts(rows);
     const joins = new VmJoins(rows);
     const details = new VmDetails(
@@ -185,7 +185,7 @@ class RvtoolsExport {
     const vmRows = new Map(grouped(rows, hostIn));
     for (const cluster of clusters)
       checkCluster(cluster, { hostRows, vmRows, clusterRow: clusterRows.get(cluster) });
-    const checked: CheckedExport = {
+    const checked: RvtoolsCheckContext = {
       clusters,
       vms,
       details,
@@ -197,14 +197,14 @@ class RvtoolsExport {
     };
     checkVms(checked);
     checkRestarts(vms);
-    checkValues(this.#inventory, checked, clusterRows);
+    noteUnknownRvtoolsValues(this.#inventory, checked, clusterRows);
     reportUnmatchedRows(this.#inventory, checked, joins.unmatched);
   }
 
   #noteGaps(rows: readonly SheetRecord<"vInfo">[]): void {
     const running = rows.filter((row) => exclusionReasonOf(row) === undefined);
     const vmsWhere = (applies: (row: SheetRecord<"vInfo">) => boolean): { name: string }[] =>
-      running.filter(applies).map(nameOf);
+      running.filter(applies).map(namedItemOfRow);
     addNote(
       this.#inventory,
       "missing-power-states",
@@ -225,7 +225,7 @@ class RvtoolsExport {
    */
   #clusterRows(): Map<InventoryCluster, SheetRecord<"vCluster">> {
     const rows = this.#rows(SHEETS.vCluster).filter(
-      (row) => row.text("name") !== undefined && !isTotal(row, "ha", "drs", "server"),
+      (row) => row.text("name") !== undefined && !isTotalsRow(row, "ha", "drs", "server"),
     );
     const like = (row: SheetRecord<"vCluster">) =>
       this.#clustersLike([row.text("name"), row.text("datacenter"), row.text("server")]);
@@ -302,7 +302,7 @@ class RvtoolsExport {
   /** Adds the VMs and their rules to the clusters. Returns the running VMs. */
   #addVms(rows: readonly SheetRecord<"vInfo">[], details: VmDetails): RvtoolsVm[] {
     const running: RvtoolsVm[] = [];
-    const all: StoredVm[] = [];
+    const all: VmWithStorageRow[] = [];
     const withHosts = new Set(this.#clusters.keys());
     const withUnknownHost: Vm[] = [];
     const members: { cluster: InventoryCluster; name: string; kind: "apart" | "together"; vm: Vm }[] = [];

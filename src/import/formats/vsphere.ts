@@ -47,7 +47,7 @@ const WITHOUT_VCLS_RELEASE = 900;
  * Records that DRS does not work, because the cluster has no running VM of vSphere Cluster Services (vCLS).
  * `cause` is a clause that says why. Recent releases do not need vCLS, and are left unchanged.
  */
-export function stopDrsWithoutAgents(cluster: InventoryCluster, cause: string): void {
+export function recordDrsOutageWithoutVcls(cluster: InventoryCluster, cause: string): void {
   // The need for vCLS depends on the vCenter release, which is at least as new as the newest host's ESXi
   // release.
   if (cluster.hosts.some(({ version }) => (esxiRelease(version) ?? 0) >= WITHOUT_VCLS_RELEASE)) return;

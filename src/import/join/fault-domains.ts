@@ -10,7 +10,7 @@ import {
   type Inventory,
   type InventoryCluster,
   type InventoryHost,
-  type Level,
+  type LocationLevel,
 } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { fillSharedLocations } from "./places.ts";
@@ -32,7 +32,7 @@ const ABOVE_RACK = ["zone", "site", "room", "row"] as const;
  * Adds the fault domains to the hosts' locations. Returns the levels above the rack that no host had before,
  * and that therefore can only come from fault domains.
  */
-export function joinFaultDomains(inventory: Inventory): Set<Level> {
+export function joinFaultDomains(inventory: Inventory): Set<LocationLevel> {
   const hosts = inventory.clusters.flatMap((cluster) => cluster.hosts);
   const absent = ABOVE_RACK.filter((level) => hosts.every(({ place }) => place[level] === undefined));
   noteSharedRacks(inventory);
@@ -117,11 +117,14 @@ function isTwoNode({ witness, hosts }: InventoryCluster): boolean {
  * Turns each fault domain of one cluster into a location that contains its racks, at a level that the
  * location data does not use. Returns that level, or undefined if no new location is needed or possible.
  */
-function enclose(domains: readonly VsanFaultDomain[], all: readonly InventoryHost[]): Level | undefined {
+function enclose(
+  domains: readonly VsanFaultDomain[],
+  all: readonly InventoryHost[],
+): LocationLevel | undefined {
   const [{ cluster }] = domains;
   const isStretched = cluster.witness !== undefined;
-  const isMatched = (level: Level) => matches(domains, level);
-  const isNamed = (level: Level) =>
+  const isMatched = (level: LocationLevel) => matches(domains, level);
+  const isNamed = (level: LocationLevel) =>
     isMatched(level) &&
     domains.every(({ name, hosts }) => hosts[0].place[level]?.toLowerCase() === name.toLowerCase());
   const isLocated = isStretched ? ABOVE_RACK.some(isNamed) : [...ABOVE_RACK, "rack" as const].some(isMatched);
@@ -158,7 +161,7 @@ function enclose(domains: readonly VsanFaultDomain[], all: readonly InventoryHos
 /**
  * Returns true if each fault domain is in exactly one location at `level`, and no two are in the same one.
  */
-function matches(domains: readonly VsanFaultDomain[], level: Level): boolean {
+function matches(domains: readonly VsanFaultDomain[], level: LocationLevel): boolean {
   const paths = domains.map(
     ({ hosts }) => new Set(hosts.map((host) => host.place[level] && pathOf(host, level))),
   );
@@ -169,7 +172,7 @@ function matches(domains: readonly VsanFaultDomain[], level: Level): boolean {
 }
 
 /** Returns a key that identifies the location of a host at `level`, including the enclosing locations. */
-function pathOf({ place }: InventoryHost, level: Level): string {
+function pathOf({ place }: InventoryHost, level: LocationLevel): string {
   const levels = level === "zone" ? [level] : INVENTORY_LEVELS.slice(0, INVENTORY_LEVELS.indexOf(level) + 1);
   return JSON.stringify(levels.map((kind) => place[kind]?.toLowerCase()));
 }

@@ -7,17 +7,17 @@ import { grouped } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import {
+  HOST_SUPPLY_KINDS,
   INVENTORY_LEVELS,
   type Inventory,
   type InventoryHost,
-  type Level,
+  type LocationLevel,
   type Place,
-  SUPPLIES,
 } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 
 /** Gives the hosts their locations. Returns the hosts that the location data omits, if there is such data. */
-export function joinPlaces(inventory: Inventory): InventoryHost[] {
+export function assignHostLocations(inventory: Inventory): InventoryHost[] {
   if (inventory.places.length === 0) return [];
   const { clusters } = inventory;
   const hosts = clusters.flatMap((cluster) => cluster.hosts);
@@ -66,7 +66,7 @@ export function joinPlaces(inventory: Inventory): InventoryHost[] {
 export function notePartialPlaces(
   inventory: Inventory,
   omitted: readonly InventoryHost[],
-  inferred: ReadonlySet<Level>,
+  inferred: ReadonlySet<LocationLevel>,
 ): void {
   const hosts = inventory.clusters.flatMap((cluster) => cluster.hosts);
   const skipped = new Set(omitted);
@@ -75,7 +75,7 @@ export function notePartialPlaces(
   const levels = [...(hasZones ? ["zone" as const] : []), ...INVENTORY_LEVELS].filter(
     (level) => !inferred.has(level),
   );
-  const gaps = [...levels, ...SUPPLIES].flatMap((kind) => {
+  const gaps = [...levels, ...HOST_SUPPLY_KINDS].flatMap((kind) => {
     if (!hosts.some(({ place }) => place[kind]?.length)) return [];
     const lacking = hosts.flatMap((host, i) => (host.place[kind]?.length || skipped.has(host) ? [] : [i]));
     return [{ noun: kind === "feed" ? "power feed" : kind, lacking }];
@@ -97,7 +97,10 @@ export function notePartialPlaces(
  */
 function mergePlaces(earlier: Place, later: Place): Place {
   const specified = Object.entries(later).filter(([, value]) => value !== undefined);
-  const supplies = SUPPLIES.map((kind) => [kind, [...(earlier[kind] ?? []), ...(later[kind] ?? [])]]);
+  const supplies = HOST_SUPPLY_KINDS.map((kind) => [
+    kind,
+    [...(earlier[kind] ?? []), ...(later[kind] ?? [])],
+  ]);
   return { ...earlier, ...Object.fromEntries([...specified, ...supplies]) };
 }
 
@@ -106,7 +109,7 @@ function mergePlaces(earlier: Place, later: Place): Place {
  * value. The hosts must be known to be together, as in one rack. This is needed because a spreadsheet with
  * merged cells gives the room for only one host.
  */
-export function fillSharedLocations(hosts: readonly InventoryHost[], levels: readonly Level[]): void {
+export function fillSharedLocations(hosts: readonly InventoryHost[], levels: readonly LocationLevel[]): void {
   for (const level of levels) {
     const names = hosts.flatMap(({ place }) => place[level] ?? []);
     if (new Set(names.map((name) => name.toLowerCase())).size !== 1) continue;

@@ -11,7 +11,7 @@ const MEDIUM = PRIORITIES.indexOf("medium");
  */
 const ASSUMED_VALUE = 1;
 
-export function rankPriorities({ vms }: InventoryCluster, inventory: Inventory): void {
+export function assignScenarioPriorities({ vms }: InventoryCluster, inventory: Inventory): void {
   if (!vms.some(({ priorityClass }) => priorityClass)) return;
   const classValueOf = ({ priorityClass }: Vm): number =>
     priorityClass ? (priorityClass.value ?? ASSUMED_VALUE) : 0;

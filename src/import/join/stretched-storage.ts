@@ -10,7 +10,7 @@ import {
   type Inventory,
   type InventoryCluster,
   type InventoryHost,
-  type Level,
+  type LocationLevel,
   STRETCH_LEVELS,
 } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
@@ -23,7 +23,7 @@ export function joinStretchedStorage(inventory: Inventory): void {
 }
 
 /** Returns the hosts of each location at `level`, if all of `hosts` are in exactly two such locations. */
-function halvesOf(hosts: readonly InventoryHost[], level: Level): InventoryHost[][] | undefined {
+function halvesOf(hosts: readonly InventoryHost[], level: LocationLevel): InventoryHost[][] | undefined {
   const places = grouped(hosts, ({ place }) => place[level]?.toLowerCase());
   const isSplit = places.length === 2 && places.every(([name]) => name !== undefined);
   return isSplit ? places.map(([, own]) => own) : undefined;

@@ -1,6 +1,6 @@
 /** Records the real sizes that decide whether a VM is too large for a host. */
 import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
-import { type HostSize, minimumHostOf, sizeRefusal } from "../../model/host-size.ts";
+import { type HostSize, hostSizeRefusal, minimumHostOf } from "../../model/host-size.ts";
 import type { Inventory, InventoryCluster, InventoryHost, Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
@@ -30,8 +30,8 @@ export function recordHostSizeLimits(cluster: InventoryCluster, inventory: Inven
     // has.
     const minimum = minimumHostOf(placement, vm.resource?.startsWith("ct:") ? {} : vm);
     vm.minimumHost = minimum;
-    if (sizeRefusal(smallest, minimum) === undefined) continue;
-    if (sizes.some(({ least, most }) => sizeRefusal(least, minimum) && !sizeRefusal(most, minimum)))
+    if (hostSizeRefusal(smallest, minimum) === undefined) continue;
+    if (sizes.some(({ least, most }) => hostSizeRefusal(least, minimum) && !hostSizeRefusal(most, minimum)))
       undecided.push(vm);
     if (isTooSmall(vm.host, minimum))
       addVmRestriction(
@@ -59,7 +59,7 @@ function sizeRangeOf(host: InventoryHost, platform: string): InventoryHost["size
 }
 
 function isTooSmall(host: InventoryHost | undefined, minimum: HostSize): boolean {
-  return host?.size !== undefined && sizeRefusal(host.size.most, minimum) !== undefined;
+  return host?.size !== undefined && hostSizeRefusal(host.size.most, minimum) !== undefined;
 }
 
 /**

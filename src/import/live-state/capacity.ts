@@ -10,7 +10,7 @@ import type { Model } from "../../model/model.ts";
 import { memoryOverheadOf } from "../../scenario/compile/overhead.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { type Amounts, type InventoryHost, maxOf, type Vm } from "../inventory.ts";
+import { type CpuAndMemory, type InventoryHost, maxOf, type Vm } from "../inventory.ts";
 import type { ClusterDraft, SiteDraft } from "./draft.ts";
 
 /**
@@ -186,9 +186,9 @@ function byMemoryUse({ source: { vms, facts } }: ClusterDraft): Capacity {
  */
 function byAllocationRatios(model: Model, { source, hosts }: ClusterDraft): Capacity {
   const vmsOn = new Map(grouped(source.vms, ({ host }) => host));
-  const allocatedOn = (host: InventoryHost, { stopped = [] }: Host, kind: keyof Amounts): number =>
+  const allocatedOn = (host: InventoryHost, { stopped = [] }: Host, kind: keyof CpuAndMemory): number =>
     sumBy([...(vmsOn.get(host) ?? []), ...stopped], (vm) => vm[kind]);
-  const offeredBy = (host: InventoryHost, modeled: Host, kind: keyof Amounts): number =>
+  const offeredBy = (host: InventoryHost, modeled: Host, kind: keyof CpuAndMemory): number =>
     host.allocatable?.[kind] ?? modeled[kind === "cpu" ? "cores" : kind];
   const unknown = [...hosts].filter(([{ allocationRatios, isAssumed }]) => !allocationRatios && !isAssumed);
   const [cpu, memory] = (["cpu", "memory"] as const).map((kind) => {
@@ -196,16 +196,16 @@ function byAllocationRatios(model: Model, { source, hosts }: ClusterDraft): Capa
       allocatedOn(host, model.hosts[index], kind) / offeredBy(host, model.hosts[index], kind);
     return Math.max(1, maxOf(unknown, ratioOf));
   });
-  const ofVm = (vm: Amounts): Pick<InstanceGroup, "reservedCpu" | "reservedMemory"> => ({
+  const ofVm = (vm: CpuAndMemory): Pick<InstanceGroup, "reservedCpu" | "reservedMemory"> => ({
     reservedCpu: vm.cpu ?? 0,
     reservedMemory: vm.memory ?? 0,
   });
-  const at = (ratios: Required<Amounts>): Claims => ({
+  const at = (ratios: Required<CpuAndMemory>): Claims => ({
     ofVm,
     ofHost: (host, modeled) => {
       // The capacity is at least what is allocated now, because a host keeps its servers when its ratio is
       // lowered.
-      const capacityOf = (kind: keyof Amounts): number =>
+      const capacityOf = (kind: keyof CpuAndMemory): number =>
         Math.max(
           offeredBy(host, modeled, kind) * (host.allocationRatios ?? ratios)[kind],
           allocatedOn(host, modeled, kind),

@@ -6,14 +6,14 @@
 import type {
   BrokenStaticPod,
   GapComponents,
-  HostReserve,
+  HostLossLimit,
   LiveSite,
   SiteAssumption,
   SiteClusterFacts,
   SiteGap,
   SiteHost,
+  SiteHostExclusion,
   SiteInstance,
-  SiteLimit,
   SiteQuota,
   SiteTarget,
 } from "../../analysis/whatif/site.ts";
@@ -57,9 +57,9 @@ export class SiteDraft implements LiveSite {
   readonly instances: (SiteInstance | undefined)[];
   readonly clusters: SiteClusterFacts[];
   targets: SiteTarget[] = [];
-  readonly limits: SiteLimit[] = [];
+  readonly limits: SiteHostExclusion[] = [];
   readonly quotas: SiteQuota[] = [];
-  readonly reserves: HostReserve[] = [];
+  readonly reserves: HostLossLimit[] = [];
   readonly assumptions: SiteAssumption[] = [];
   readonly brokenStaticPods: BrokenStaticPod[] = [];
   readonly services = new Map<number, string>();

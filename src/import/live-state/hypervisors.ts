@@ -12,7 +12,7 @@ import { addCapacity } from "./capacity.ts";
 import { addControlPlaneAssumptions } from "./control-planes.ts";
 import type { ClusterDraft, SiteDraft } from "./draft.ts";
 import { addRules } from "./rules.ts";
-import { addStoppedServers } from "./stopped-servers.ts";
+import { addStoppedServerAssumption } from "./stopped-servers.ts";
 import { addDatastoreReplicas } from "./storage.ts";
 import { addVms } from "./vms.ts";
 import { addHostSizeLimits } from "./widths.ts";
@@ -35,7 +35,7 @@ export function addHypervisors(draft: SiteDraft, written: WrittenCluster, names:
   addRules(draft, cluster);
   addClusterFacts(draft, cluster);
   addControlPlaneAssumptions(draft, cluster);
-  addStoppedServers(draft, cluster);
+  addStoppedServerAssumption(draft, cluster);
   draft.clusters[cluster.index] = {
     table: CHECK_TABLES[source.platform],
     name: source.name,

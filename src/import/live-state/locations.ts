@@ -4,7 +4,7 @@
  */
 import { nameList } from "../../text/format/name-list.ts";
 import { hostFinder } from "../../text/host-names.ts";
-import { nearest } from "../../text/nearest.ts";
+import { mostSimilarName } from "../../text/nearest.ts";
 import { INVENTORY_LEVELS, type Inventory, type InventoryHost, type Place } from "../inventory.ts";
 import type { EstateLayout } from "../write/estate.ts";
 import type { SiteDraft } from "./draft.ts";
@@ -76,7 +76,7 @@ function unplacedText(
   const suspects =
     unmatched.length <= NAMES_MAX
       ? unmatched
-      : names.slice(0, NAMES_MAX).flatMap((name) => nearest(name, unmatched) ?? []);
+      : names.slice(0, NAMES_MAX).flatMap((name) => mostSimilarName(name, unmatched) ?? []);
   return suspects.length === 0
     ? problem
     : `${problem} No host matches ${nameList(suspects, NAMES_MAX)} in the location data.`;

@@ -3,7 +3,7 @@ import type { Cluster } from "../../model/clusters.ts";
 import type { Model } from "../../model/model.ts";
 import type { ClusterDraft, SiteDraft } from "./draft.ts";
 
-export function addStoppedServers(draft: SiteDraft, { source, index }: ClusterDraft): void {
+export function addStoppedServerAssumption(draft: SiteDraft, { source, index }: ClusterDraft): void {
   if (!source.facts.hasStoppedServers) return;
   const evacuating = ({ clusters }: Model, evacuatesStopped: boolean): Cluster[] =>
     clusters.with(index, { ...clusters[index], recovery: { ...clusters[index].recovery, evacuatesStopped } });

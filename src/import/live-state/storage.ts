@@ -10,7 +10,7 @@ import type { ClusterDraft, SiteDraft } from "./draft.ts";
  * Returns a predicate that is true for the groups of the cluster `index` whose data is in a replicated
  * datastore on the cluster's own hosts.
  */
-export function hasCopiesOnHosts(
+export function copiesOnHostsPredicate(
   { stores }: Pick<Model, "stores">,
   index: number,
 ): (group: InstanceGroup) => boolean {
@@ -18,7 +18,10 @@ export function hasCopiesOnHosts(
 }
 
 /** Returns `site` with the data of the matching groups on storage that never fails. */
-export function withCopiesElsewhere(site: LiveSite, isMoved: (group: InstanceGroup) => boolean): LiveSite {
+export function withNeverFailingStorage(
+  site: LiveSite,
+  isMoved: (group: InstanceGroup) => boolean,
+): LiveSite {
   const groups = site.model.groups.map(
     (group): InstanceGroup => (isMoved(group) ? { ...group, storage: "shared", store: -1 } : group),
   );
@@ -34,9 +37,9 @@ export function addDatastoreReplicas(
   { source, index, hosts }: ClusterDraft,
 ): { movesCopies: boolean } {
   const { model } = draft;
-  const isOnHosts = hasCopiesOnHosts(model, index);
+  const isOnHosts = copiesOnHostsPredicate(model, index);
   if (!model.groups.some(isOnHosts)) return { movesCopies: false };
-  const lift = (site: LiveSite): LiveSite => withCopiesElsewhere(site, isOnHosts);
+  const lift = (site: LiveSite): LiveSite => withNeverFailingStorage(site, isOnHosts);
   // The exports say where the copies really are, and `facts.reserves` enforces that, so the simulated
   // placement of copies is turned off.
   if (source.facts.areCopiesLocated) {

@@ -3,7 +3,7 @@ import type { SiteInstance } from "../../analysis/whatif/site.ts";
 import { refusalForState } from "../../catalog/checks/refusal.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import type { HostLimit, Vm } from "../inventory.ts";
+import type { HostExclusion, Vm } from "../inventory.ts";
 import { findVmRestriction, limitHosts } from "../restrictions.ts";
 import type { VmFact } from "../vm-fact.ts";
 import type { ClusterDraft, SiteDraft } from "./draft.ts";
@@ -104,7 +104,7 @@ function limitToZones({ source }: ClusterDraft): void {
 function addLimit(
   draft: SiteDraft,
   { hosts }: ClusterDraft,
-  { check, refusal, excluded, unless, only }: HostLimit,
+  { check, refusal, excluded, unless, only }: HostExclusion,
   instances: readonly number[],
 ): void {
   const limit = {

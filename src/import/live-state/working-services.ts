@@ -7,7 +7,7 @@ import type { SiteDraft } from "./draft.ts";
  * Returns a predicate that tests whether a component is up at export time, according to the live state added
  * to the draft so far.
  */
-export function exportedAvailability(draft: SiteDraft): (part: Part) => boolean {
+export function upAtExportPredicate(draft: SiteDraft): (part: Part) => boolean {
   const { model, hosts, instances, brokenStaticPods } = draft;
   const brokenNodeVms = new Set(
     hosts.flatMap(({ broken }, host) => (broken ? model.hosts[host].nestedIn : [])),
@@ -33,7 +33,7 @@ export function exportedAvailability(draft: SiteDraft): (part: Part) => boolean 
  */
 export function dropBrokenCalls(draft: SiteDraft): void {
   const { services } = draft.model;
-  const isUp = exportedAvailability(draft);
+  const isUp = upAtExportPredicate(draft);
   const isReadyPod = ({ kind, index }: Part): boolean =>
     kind === "instance" && draft.instances[index]?.workload !== undefined && !draft.instances[index].state;
   const visited = new Set<number>();

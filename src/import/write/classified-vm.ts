@@ -7,12 +7,12 @@ import type { VmConstraints } from "./rules.ts";
  * The first three (Kubernetes control plane nodes, vCenter, and VMs under a placement rule) are not split by
  * size.
  */
-export const KINDS = ["voters", "vcenter", "ruled", "workers", "others"] as const;
+export const INSTANCE_GROUP_KINDS = ["voters", "vcenter", "ruled", "workers", "others"] as const;
 
 /** A VM together with the attributes that determine its instance group. */
 export interface ClassifiedVm extends VmConstraints {
   readonly vm: Vm;
-  readonly kind: (typeof KINDS)[number];
+  readonly kind: (typeof INSTANCE_GROUP_KINDS)[number];
   /** The VM's Kubernetes role with its cluster prefix, such as `control-plane` or `shop-worker`. */
   readonly role: string | undefined;
   /** The VM's vCPUs and its memory in GiB, each rounded up to a power of two. */

@@ -5,12 +5,12 @@
 
 import { CHECK_TABLES } from "../../catalog/checks/index.ts";
 import { joined } from "../../text/format/joined.ts";
-import type { HostLimit, InventoryHost, Vm } from "../inventory.ts";
+import type { HostExclusion, InventoryHost, Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { findVmRestriction } from "../restrictions.ts";
 import type { ClassifiedVm } from "./classified-vm.ts";
 import type { ClusterWriteContext } from "./context.ts";
-import type { Zones } from "./placement.ts";
+import type { HostsByZone } from "./placement.ts";
 
 const RUN_STRATEGY_LABELS: Readonly<Record<string, string>> = {
   RerunOnFailure: "rerun",
@@ -18,7 +18,7 @@ const RUN_STRATEGY_LABELS: Readonly<Record<string, string>> = {
   Once: "once",
 };
 
-function isInEstate({ unless, only }: HostLimit): boolean {
+function isInEstate({ unless, only }: HostExclusion): boolean {
   return unless === undefined && only === undefined;
 }
 
@@ -29,7 +29,7 @@ function isInEstate({ unless, only }: HostLimit): boolean {
 export function compatibleHostFinder(
   open: readonly InventoryHost[],
 ): (vm: Vm) => readonly InventoryHost[] | undefined {
-  const numbers = new Map<HostLimit, number>();
+  const numbers = new Map<HostExclusion, number>();
   const known = new Map<string, readonly InventoryHost[] | undefined>();
   return ({ limits }) => {
     if (limits === undefined) return undefined;
@@ -52,7 +52,7 @@ export function compatibleHostFinder(
 export function withVmRestrictions(
   member: ClassifiedVm,
   compatible: readonly InventoryHost[] | undefined,
-  zones: Zones,
+  zones: HostsByZone,
 ): ClassifiedVm {
   const { vm, hosts = vm.isPinnedToZone === false ? undefined : zones.get(vm.zone), settings } = member;
   const both = hosts ? compatible?.filter((host) => hosts.includes(host)) : compatible;

@@ -4,13 +4,13 @@ import type { InventoryApplications } from "../applications.ts";
 import type { InventoryCluster, InventoryKubernetes, NodeRole, Note } from "../inventory.ts";
 import type { EstateDomains } from "./domains.ts";
 import type { EstateNames } from "./names.ts";
-import type { EstateSites } from "./sites.ts";
+import type { StretchedStorageDomains } from "./sites.ts";
 
 /** The state shared by the functions that generate the YAML of one cluster. */
 export interface ClusterWriteContext {
   readonly cluster: InventoryCluster;
   readonly domains: EstateDomains;
-  readonly sites: EstateSites;
+  readonly sites: StretchedStorageDomains;
   /** The names that all clusters, hosts and failure domains have in estate.yaml. */
   readonly names: EstateNames;
   /** Assigns names to the host groups and instance groups that the import generates for this cluster. */

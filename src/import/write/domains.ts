@@ -6,12 +6,18 @@
 import type { RawMap } from "../../scenario/paths.ts";
 import { NO_PLACE } from "../../scenario/schema/places.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { INVENTORY_LEVELS, type InventoryHost, type Level, SUPPLIES, type Supply } from "../inventory.ts";
+import {
+  HOST_SUPPLY_KINDS,
+  type HostSupplyKind,
+  INVENTORY_LEVELS,
+  type InventoryHost,
+  type LocationLevel,
+} from "../inventory.ts";
 import { kOfNText, scalarOrList } from "./lines.ts";
 import { type EstateNames, sortByName, toNameRanges } from "./names.ts";
 
 interface InventoryDomain {
-  readonly kind: Level | Supply;
+  readonly kind: LocationLevel | HostSupplyKind;
   /** The failure domain's original name in the imported inventory files. */
   readonly called: string;
   readonly within: InventoryDomain | undefined;
@@ -23,7 +29,7 @@ interface InventoryDomain {
  */
 export class EstateDomains {
   readonly #names: EstateNames;
-  readonly #levels: readonly Level[];
+  readonly #levels: readonly LocationLevel[];
   /** The locations that contain each host, from the outermost to the innermost. */
   readonly #places = new Map<InventoryHost, InventoryDomain[]>();
   readonly #placesByKey = new Map<string, InventoryDomain>();
@@ -35,7 +41,7 @@ export class EstateDomains {
    * own rack. Likewise, contains "feed" for power feeds. The generated scenario then needs only `1 of switch`
    * or `1 of feed` on each rack, instead of a list for each host.
    */
-  readonly #nearest: readonly Supply[];
+  readonly #nearest: readonly HostSupplyKind[];
 
   constructor(hosts: readonly InventoryHost[], names: EstateNames) {
     this.#names = names;
@@ -53,8 +59,11 @@ export class EstateDomains {
       }
       this.#places.set(host, hostPlaces);
     }
-    const unsorted = [...places.values(), ...SUPPLIES.flatMap((kind) => this.#addSupplies(hosts, kind))];
-    this.#all = [...this.#levels, ...SUPPLIES].flatMap((kind) =>
+    const unsorted = [
+      ...places.values(),
+      ...HOST_SUPPLY_KINDS.flatMap((kind) => this.#addSupplies(hosts, kind)),
+    ];
+    this.#all = [...this.#levels, ...HOST_SUPPLY_KINDS].flatMap((kind) =>
       sortByName(
         unsorted.filter((candidate) => candidate.kind === kind),
         fullName,
@@ -76,12 +85,12 @@ export class EstateDomains {
       );
     }
     this.#byName = new Map(this.#all.map((domain) => [names.of(domain), domain]));
-    this.#nearest = SUPPLIES.filter(
+    this.#nearest = HOST_SUPPLY_KINDS.filter(
       (kind) => this.has(kind) && hosts.every((host) => this.#usesNearestSupplies(host, kind)),
     );
   }
 
-  has(kind: Level | Supply): boolean {
+  has(kind: LocationLevel | HostSupplyKind): boolean {
     return this.#all.some((candidate) => candidate.kind === kind);
   }
 
@@ -89,7 +98,7 @@ export class EstateDomains {
    * Returns the name of the innermost location of `host` or, if `kind` is given, of its location of that
    * kind.
    */
-  placeOf(host: InventoryHost, kind?: Level): string | undefined {
+  placeOf(host: InventoryHost, kind?: LocationLevel): string | undefined {
     const place = this.#places
       .get(host)
       ?.findLast((candidate) => kind === undefined || candidate.kind === kind);
@@ -110,7 +119,7 @@ export class EstateDomains {
    * Returns the name of the innermost location that `machine` shares with the hosts of the estate or, if
    * `level` is given, of the shared location of that kind. The machine need not be one of those hosts.
    */
-  placeAround(machine: InventoryHost, level?: Level): string | undefined {
+  placeAround(machine: InventoryHost, level?: LocationLevel): string | undefined {
     const place = this.#levels
       .map(
         (kind, i) =>
@@ -133,13 +142,15 @@ export class EstateDomains {
    * Those that the host inherits from its rack are omitted.
    */
   needsOf(host: InventoryHost): (string | RawMap)[] {
-    return SUPPLIES.filter((kind) => !this.#nearest.includes(kind)).flatMap<string | RawMap>((kind) => {
-      const supplyNames = sortByName(
-        this.#suppliesOf(host, kind).map((supply) => this.#names.of(supply)),
-        String,
-      );
-      return supplyNames.length > 1 ? kOfNText("1", supplyNames) : supplyNames;
-    });
+    return HOST_SUPPLY_KINDS.filter((kind) => !this.#nearest.includes(kind)).flatMap<string | RawMap>(
+      (kind) => {
+        const supplyNames = sortByName(
+          this.#suppliesOf(host, kind).map((supply) => this.#names.of(supply)),
+          String,
+        );
+        return supplyNames.length > 1 ? kOfNText("1", supplyNames) : supplyNames;
+      },
+    );
   }
 
   /** The dependencies of every rack, such as `1 of switch`, as entries of the scenario key `needs`. */
@@ -173,7 +184,7 @@ export class EstateDomains {
    * contains all the hosts connected to it. Names are scoped to a site, because two sites can both have a
    * feed A.
    */
-  #addSupplies(hosts: readonly InventoryHost[], kind: Supply): InventoryDomain[] {
+  #addSupplies(hosts: readonly InventoryHost[], kind: HostSupplyKind): InventoryDomain[] {
     const uses = hosts.flatMap((host) => (host.place[kind] ?? []).map((called) => ({ host, called })));
     return grouped(uses, ({ host, called }) => `${keyOf(host, ["site"])} ${called.toLowerCase()}`).map(
       ([, supplyUses]) => {
@@ -192,7 +203,7 @@ export class EstateDomains {
     return (this.#places.get(host) ?? []).filter(({ within }) => within?.kind !== "rack");
   }
 
-  #suppliesOf(host: InventoryHost, kind: Supply): InventoryDomain[] {
+  #suppliesOf(host: InventoryHost, kind: HostSupplyKind): InventoryDomain[] {
     return (this.#supplies.get(host) ?? []).filter((candidate) => candidate.kind === kind);
   }
 
@@ -201,7 +212,7 @@ export class EstateDomains {
    * feeds that `host` is connected to. That notation selects those in the nearest enclosing location that has
    * any. If no enclosing location has any, it selects all of them.
    */
-  #usesNearestSupplies(host: InventoryHost, kind: Supply): boolean {
+  #usesNearestSupplies(host: InventoryHost, kind: HostSupplyKind): boolean {
     const connected = this.#suppliesOf(host, kind);
     if (host.place.rack === undefined) return connected.length === 0;
     const supplies = this.#all.filter((candidate) => candidate.kind === kind);
@@ -219,7 +230,7 @@ function fullName({ called, within }: InventoryDomain): string {
   return within === undefined ? called : `${fullName(within)} ${called}`;
 }
 
-function keyOf({ place }: InventoryHost, levels: readonly Level[]): string {
+function keyOf({ place }: InventoryHost, levels: readonly LocationLevel[]): string {
   return JSON.stringify(levels.map((level) => place[level]?.toLowerCase()));
 }
 
@@ -229,15 +240,15 @@ function keyOf({ place }: InventoryHost, levels: readonly Level[]): string {
  * room spans two zones but no smaller location does, "zone" follows "room". It is omitted if there are fewer
  * than two zones.
  */
-function levelsOf(hosts: readonly InventoryHost[]): Level[] {
+function levelsOf(hosts: readonly InventoryHost[]): LocationLevel[] {
   if (new Set(hosts.flatMap(({ place }) => place.zone?.toLowerCase() ?? [])).size < 2)
     return [...INVENTORY_LEVELS];
-  const isCut = (level: Level, i: number) =>
+  const isCut = (level: LocationLevel, i: number) =>
     grouped(
       hosts.filter(({ place }) => place[level] !== undefined),
       (host) => keyOf(host, INVENTORY_LEVELS.slice(0, i + 1)),
     ).some(([, same]) => new Set(same.map((host) => keyOf(host, ["zone"]))).size > 1);
-  return (INVENTORY_LEVELS as readonly Level[]).toSpliced(
+  return (INVENTORY_LEVELS as readonly LocationLevel[]).toSpliced(
     INVENTORY_LEVELS.findLastIndex(isCut) + 1,
     0,
     "zone",

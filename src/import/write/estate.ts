@@ -29,7 +29,7 @@ import { EstateNames, groupNameOf, sortByName } from "./names.ts";
 import type { WrittenService } from "./pod-services.ts";
 import { realNamesOf } from "./real-names.ts";
 import { type ProposedService, proposedServices } from "./services.ts";
-import { EstateSites } from "./sites.ts";
+import { StretchedStorageDomains } from "./sites.ts";
 import { noteUnwrittenStretches } from "./stretched.ts";
 import { vmLines } from "./vms.ts";
 import { type WrittenKubernetes, writeKubernetes } from "./workloads.ts";
@@ -88,7 +88,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     node !== undefined && inventory.workloads.has(node.of);
   const nodeStems = nameMachines(names, clusters, hosts, runsPods);
   const domains = new EstateDomains(hosts, names);
-  const sites = new EstateSites(clusters, domains, names);
+  const sites = new StretchedStorageDomains(clusters, domains, names);
   const prefixOf = kubernetesPrefixes(inventory, isAnonymous);
   const notes = [...inventory.notes];
   const written: WrittenCluster[] = [];

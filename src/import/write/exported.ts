@@ -1,8 +1,8 @@
 /** Writes `exported`: the exact totals of the exports, including the VMs that are not simulated. */
 
-import { applianceTest } from "../../catalog/appliances.ts";
+import { vmwareAppliancePredicate } from "../../catalog/appliances.ts";
 import { isMap, type RawMap } from "../../scenario/paths.ts";
-import type { ExportedKind } from "../../scenario/schema/exported.ts";
+import type { ExportedTotalKind } from "../../scenario/schema/exported.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { forDisplay } from "../files/table.ts";
@@ -11,7 +11,7 @@ import type { WrittenCluster } from "./cluster.ts";
 import { roundToThreeDigits, yamlEntryLines } from "./lines.ts";
 import { type EstateNames, sortByName } from "./names.ts";
 
-const KINDS: Readonly<Record<ExclusionReason, ExportedKind>> = {
+const KINDS: Readonly<Record<ExclusionReason, ExportedTotalKind>> = {
   "powered off": "stopped",
   template: "templates",
   placeholder: "placeholders",
@@ -36,7 +36,7 @@ export function exportedLines(
   const sources = clusters.map(({ source }) => source);
   const [largest] = sources.toSorted((a, b) => b.vms.length - a.vms.length);
   const known = new Set(sources);
-  const isAppliance = applianceTest(sources.flatMap(({ vms }) => vms));
+  const isAppliance = vmwareAppliancePredicate(sources.flatMap(({ vms }) => vms));
   const idleIn = new Map(
     grouped(leftOut, ({ cluster }) => (cluster && known.has(cluster) ? cluster : largest)),
   );
@@ -53,12 +53,12 @@ export function exportedLines(
         const lost = whole - size[kind] * vms.length;
         return lost > ROUNDING * whole ? lost : 0;
       });
-    const totals: [ExportedKind, RawMap][] = [
+    const totals: [ExportedTotalKind, RawMap][] = [
       ["running", { ...totalOf(source.vms, cluster), onArrays: undefined }],
       ...sortByName(
         grouped(idle, ({ why }) => KINDS[why]),
         ([kind]) => kind,
-      ).map(([kind, same]): [ExportedKind, RawMap] => [
+      ).map(([kind, same]): [ExportedTotalKind, RawMap] => [
         kind,
         totalOf(
           same.map(({ vm }) => vm),
@@ -89,7 +89,7 @@ function copiesOf(vms: readonly Vm[]): RawMap {
   return { disk: inMib(copies), factor };
 }
 
-function largestOf(vms: readonly Vm[], { isAnonymous }: EstateNames): [ExportedKind, RawMap][] {
+function largestOf(vms: readonly Vm[], { isAnonymous }: EstateNames): [ExportedTotalKind, RawMap][] {
   if (vms.length === 0) return [];
   const byName = sortByName(vms, ({ name }) => name);
   const [largest, widest] = (["memory", "cpu"] as const).map((kind) =>

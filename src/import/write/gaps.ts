@@ -1,15 +1,15 @@
 /**
  * Writes the notes of an import into the estate as `gaps`, which later commands show beside their answers.
  */
-import { GAP_SUBJECT } from "../../scenario/schema/gaps.ts";
-import { shortened } from "../../text/visible.ts";
+import { GAP_NAMES_PLACEHOLDER } from "../../scenario/schema/gaps.ts";
+import { escapeAndTruncate } from "../../text/visible.ts";
 import { forDisplay } from "../files/table.ts";
 import type { Note } from "../inventory.ts";
 import type { NoteKind } from "../notes/definition.ts";
 import { groupSimilarNotes, printedText, problemOf, remedyOf, subjectOf } from "../notes/wording.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import { GapScopes } from "./gap-scopes.ts";
-import { textEntry, textList, yamlEntryLines } from "./lines.ts";
+import { yamlEntryLines, yamlQuotedEntryLines, yamlQuotedListLines } from "./lines.ts";
 import { distinctNames, sortByName } from "./names.ts";
 import type { WrittenKubernetes } from "./workloads.ts";
 
@@ -74,7 +74,7 @@ function fieldLines(same: readonly Note[], scopes: GapScopes, isAnonymous: boole
   const { isSubject, ...scope } = scopes.of(same);
   // If the text names exactly the affected components, it gets a placeholder for them, so that a later
   // command can name only those that the user has not yet fixed.
-  const subject = isSubject ? GAP_SUBJECT : subjectOf(same, isAnonymous);
+  const subject = isSubject ? GAP_NAMES_PLACEHOLDER : subjectOf(same, isAnonymous);
   const objects = isSubject || isAnonymous ? [] : same.flatMap(({ names }) => names.map(forDisplay));
   const texts = {
     text: problemOf(first, subject),
@@ -88,8 +88,8 @@ function fieldLines(same: readonly Note[], scopes: GapScopes, isAnonymous: boole
   };
   const lines: string[] = [];
   for (const [field, text] of Object.entries(texts))
-    if (text !== undefined) lines.push(...textEntry(2, field, shortened(text, TEXT_MAX)));
+    if (text !== undefined) lines.push(...yamlQuotedEntryLines(2, field, escapeAndTruncate(text, TEXT_MAX)));
   for (const [field, names] of Object.entries(lists))
-    if (names?.length) lines.push(...textList(2, field, names));
+    if (names?.length) lines.push(...yamlQuotedListLines(2, field, names));
   return lines;
 }

@@ -6,13 +6,13 @@
 import { NO_PLACE } from "../../scenario/schema/places.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { type Amounts, GIB, type InventoryCluster, type InventoryHost, maxOf } from "../inventory.ts";
+import { type CpuAndMemory, GIB, type InventoryCluster, type InventoryHost, maxOf } from "../inventory.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
 import type { ClusterSetting, ClusterWriteContext, WrittenGroup } from "./context.ts";
-import { inGib, roundToThreeDigits, scalarOrList } from "./lines.ts";
+import { formatGib, roundToThreeDigits, scalarOrList } from "./lines.ts";
 import { sortByName, toNameRanges } from "./names.ts";
 
-export interface Size {
+export interface CpuMemorySize {
   readonly cpu: number;
   readonly memory: number;
 }
@@ -20,12 +20,12 @@ export interface Size {
 export interface HostGroup extends WrittenGroup {
   readonly hosts: readonly InventoryHost[];
   /** The capacity that each host of the group offers to instances, after the platform's reservation. */
-  readonly room: Size;
+  readonly room: CpuMemorySize;
   /**
    * The stopped servers that hold capacity on each host. Any usage that the exports do not explain is added
    * as one more server.
    */
-  readonly stopped: ReadonlyMap<InventoryHost, readonly Amounts[]>;
+  readonly stopped: ReadonlyMap<InventoryHost, readonly CpuAndMemory[]>;
 }
 
 /** The largest share of a node that an estate reserves for pods. */
@@ -58,7 +58,8 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
     const usual = { cpu: 0, memory: 0, ...platformDefaultsOf(cluster.platform).hosts.any.reserved };
     // The default CPU and memory reservations for the platform itself are sized for servers and could take
     // all of a small machine. Cap them at half of the machine's CPU and memory.
-    const withheld = (kind: keyof Size): number => withheldFromVms(hosts, kind, context.keepsLiveState);
+    const withheld = (kind: keyof CpuMemorySize): number =>
+      withheldFromVms(hosts, kind, context.keepsLiveState);
     const extraReserve = extraReserveOf(hosts, memory);
     const kept = {
       cpu: Math.max(Math.min(usual.cpu ?? 0, cpu / 2), withheld("cpu")),
@@ -76,9 +77,9 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
         maxOf(hosts, (host) => host.sockets),
       ),
       threadsPerCore: wholeUpTo(8, Math.min(...new Set(hosts.map((host) => host.threadsPerCore ?? 0)))),
-      memory: inGib(memory),
+      memory: formatGib(memory),
       reserved: isUnusual
-        ? { cpu: kept.cpu || undefined, memory: inGib(kept.memory, Math.floor) }
+        ? { cpu: kept.cpu || undefined, memory: formatGib(kept.memory, Math.floor) }
         : undefined,
       // An assumed controller gets no disk space, which keeps the VMs that are confined to its zone from
       // running on it.
@@ -107,7 +108,11 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
  * Returns the mean CPU or memory per host that KubeVirt nodes withhold from VMs: what is not allocatable, and
  * the requests of other pods. For `whatif`, the live site counts those pods on each node instead.
  */
-function withheldFromVms(hosts: readonly InventoryHost[], kind: keyof Size, keepsLiveState = false): number {
+function withheldFromVms(
+  hosts: readonly InventoryHost[],
+  kind: keyof CpuMemorySize,
+  keepsLiveState = false,
+): number {
   const withheld = sumBy(hosts, ({ cores = 0, memory = 0, allocatable, podRequests }) => {
     const whole = kind === "cpu" ? cores : memory;
     const offered = allocatable?.[kind] ?? whole;
@@ -127,7 +132,7 @@ function extraReserveOf(hosts: readonly InventoryHost[], memory: number): number
   return hosts.reduce((least, { unlisted }) => Math.min(least, unlisted?.memory ?? 0), memory / 2);
 }
 
-function stoppedOn({ stopped = [], unlisted = {} }: InventoryHost, extraReserve: number): Amounts[] {
+function stoppedOn({ stopped = [], unlisted = {} }: InventoryHost, extraReserve: number): CpuAndMemory[] {
   const rest = { cpu: unlisted.cpu, memory: (unlisted.memory ?? 0) - extraReserve };
   return [...stopped, rest].filter(({ cpu, memory }) => cpu || memory);
 }
@@ -147,7 +152,10 @@ export function stoppedSettingOf(
       names.of(host),
       vms
         .toSorted((a, b) => (b.memory ?? 0) - (a.memory ?? 0) || (b.cpu ?? 0) - (a.cpu ?? 0))
-        .map(({ cpu, memory }) => ({ cpu: cpu || undefined, memory: memory ? inGib(memory) : undefined })),
+        .map(({ cpu, memory }) => ({
+          cpu: cpu || undefined,
+          memory: memory ? formatGib(memory) : undefined,
+        })),
     ]);
   return entries.length === 0 ? [] : [["stopped", Object.fromEntries(entries)]];
 }
@@ -162,7 +170,7 @@ function wholeUpTo(most: number, value: number): number | undefined {
  */
 function vsanShare({ vms, hosts }: InventoryCluster): string | undefined {
   const capacity = vms.reduce((most, { datastore }) => Math.max(most, datastore?.capacity ?? 0), 0);
-  return capacity > 0 ? inGib(capacity / hosts.length) : undefined;
+  return capacity > 0 ? formatGib(capacity / hosts.length) : undefined;
 }
 
 /**
@@ -178,7 +186,7 @@ function nominalGib(bytes: number): number {
  * Returns the VM size `size`, with its CPU and memory reduced if necessary to fit on a single host. It uses
  * the host group that requires the smallest reduction.
  */
-export function shrinkToFitHost(size: Size, groups: readonly HostGroup[]): Size {
+export function shrinkToFitHost(size: CpuMemorySize, groups: readonly HostGroup[]): CpuMemorySize {
   const shareOn = ({ room }: HostGroup) =>
     Math.min(1, room.cpu / size.cpu) * Math.min(1, room.memory / size.memory);
   const best = maxOf(groups, shareOn);
@@ -190,6 +198,6 @@ export function shrinkToFitHost(size: Size, groups: readonly HostGroup[]): Size 
 }
 
 /** Returns the total cores or memory that the hosts in `groups` offer to instances. */
-export function totalCapacity(groups: readonly HostGroup[], kind: keyof Size): number {
+export function totalCapacity(groups: readonly HostGroup[], kind: keyof CpuMemorySize): number {
   return sumBy(groups, ({ room, hosts }) => room[kind] * hosts.length);
 }

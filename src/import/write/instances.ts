@@ -3,7 +3,7 @@
  * size. Each group has the mean size of its VMs, which preserves the cluster's total load.
  */
 
-import { ASSUMED_DISK } from "../../scenario/schema/instances.ts";
+import { ASSUMED_DISK_BYTES } from "../../scenario/schema/instances.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
@@ -11,7 +11,7 @@ import { forDisplay } from "../files/table.ts";
 import { GIB, VM_SETTINGS, type Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
-import { type ClassifiedVm, KINDS } from "./classified-vm.ts";
+import { type ClassifiedVm, INSTANCE_GROUP_KINDS } from "./classified-vm.ts";
 import {
   compatibleHostFinder,
   isTiedToHost,
@@ -21,16 +21,16 @@ import {
   withVmRestrictions,
 } from "./compatibility.ts";
 import type { ClusterWriteContext, WrittenGroup } from "./context.ts";
-import { type HostGroup, type Size, shrinkToFitHost } from "./hosts.ts";
-import { inGib, roundToThreeDigits } from "./lines.ts";
+import { type CpuMemorySize, type HostGroup, shrinkToFitHost } from "./hosts.ts";
+import { formatGib, roundToThreeDigits } from "./lines.ts";
 import { mostCommon, sortByName } from "./names.ts";
-import { placementOf, type Zones, zonesOf } from "./placement.ts";
+import { type HostsByZone, hostsByZoneOf, placementOf } from "./placement.ts";
 import { constraintsOf, noteSplitRules, type VmConstraints } from "./rules.ts";
 import type { ClusterDiskStorage } from "./storage.ts";
 
 export interface WrittenInstanceGroup extends WrittenGroup {
   readonly vms: readonly Vm[];
-  readonly size: Size;
+  readonly size: CpuMemorySize;
   /**
    * True if the group is confined to certain hosts only because the current hosts differ from each other. New
    * hosts need not have that restriction.
@@ -68,7 +68,7 @@ export function instanceGroups(
     return inDrainOrder(context, classified).map((member, i) =>
       groupOf(context, resources, [member], new Map(), `guest_${i}`),
     );
-  const zones = zonesOf(context, open);
+  const zones = hostsByZoneOf(context, open);
   const compatibleWith = compatibleHostFinder(open);
   const members = classified.map((member) => withVmRestrictions(member, compatibleWith(member.vm), zones));
   noteCpuRestrictedVms(context, members);
@@ -76,7 +76,11 @@ export function instanceGroups(
   // Large VMs are placed first, because small ones fit anywhere.
   const groups = sortByName(keyed, ([key]) => key)
     .map(([, same]) => same)
-    .sort(([a], [b]) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) || b.sizeClass[1] - a.sizeClass[1]);
+    .sort(
+      ([a], [b]) =>
+        INSTANCE_GROUP_KINDS.indexOf(a.kind) - INSTANCE_GROUP_KINDS.indexOf(b.kind) ||
+        b.sizeClass[1] - a.sizeClass[1],
+    );
   noteSplitRules(context, new Map(groups.map((same) => [same[0].apart, same.length])));
   // When restrictions split a group, the unrestricted part is named first, so that it keeps the plain name.
   // If all parts are restricted, the largest keeps it.
@@ -136,7 +140,7 @@ function memberOf(
 function keyOf(
   { cluster, names }: ClusterWriteContext,
   { vm, kind, role, apart, together, hosts = [], compatible = hosts, sizeClass, settings }: ClassifiedVm,
-  zones: Zones,
+  zones: HostsByZone,
 ): string {
   const sizeKey = isBySize(kind) && [
     sizeClass,
@@ -161,7 +165,7 @@ function groupOf(
   context: ClusterWriteContext,
   resources: ClusterResources,
   members: readonly ClassifiedVm[],
-  zones: Zones,
+  zones: HostsByZone,
   fixedName?: string,
 ): WrittenInstanceGroup {
   const [first] = members;
@@ -194,7 +198,7 @@ function groupOf(
   const written = {
     count: vms.length,
     cpu: size.cpu,
-    memory: inGib(size.memory),
+    memory: formatGib(size.memory),
     usedMemory: usedShareOf(vms),
     reserved: reservedBy(vms, size),
     disk: diskOf(context, vms),
@@ -236,7 +240,11 @@ function mean(vms: readonly Vm[], amount: (vm: Vm) => number | undefined): numbe
  * Returns the mean size of `vms`, reduced if necessary to fit on a host. With hyperthreading, a real VM can
  * have more vCPUs than its host has cores, but a simulated instance cannot.
  */
-function sizeOf(context: ClusterWriteContext, vms: readonly Vm[], hosts: readonly HostGroup[]): Size {
+function sizeOf(
+  context: ClusterWriteContext,
+  vms: readonly Vm[],
+  hosts: readonly HostGroup[],
+): CpuMemorySize {
   const whole = {
     cpu: roundToThreeDigits(mean(vms, ({ cpu }) => cpu)),
     memory: roundToThreeDigits(mean(vms, ({ memory }) => memory) / GIB) * GIB,
@@ -256,10 +264,12 @@ function sizeOf(context: ClusterWriteContext, vms: readonly Vm[], hosts: readonl
 function diskOf(context: ClusterWriteContext, vms: readonly Vm[]): string | undefined {
   const unknown = vms.filter(({ disk }) => disk === undefined);
   addNote(context, "missing-disk-sizes", unknown, {
-    details: { gigabytes: ASSUMED_DISK / 1e9 },
+    details: { gigabytes: ASSUMED_DISK_BYTES / 1e9 },
     machines: unknown,
   });
-  return unknown.length === vms.length ? undefined : inGib(mean(vms, ({ disk = ASSUMED_DISK }) => disk));
+  return unknown.length === vms.length
+    ? undefined
+    : formatGib(mean(vms, ({ disk = ASSUMED_DISK_BYTES }) => disk));
 }
 
 /**
@@ -272,7 +282,7 @@ function usedShareOf(vms: readonly Vm[]): string | undefined {
   return percent < 100 ? `${percent}%` : undefined;
 }
 
-function reservedBy(vms: readonly Vm[], size: Size): object | undefined {
+function reservedBy(vms: readonly Vm[], size: CpuMemorySize): object | undefined {
   const [cpu, memory] = (["cpu", "memory"] as const).map((kind) => {
     const each = mean(vms, ({ reserved }) => reserved?.[kind]);
     return Math.min(size[kind], each);
@@ -280,7 +290,7 @@ function reservedBy(vms: readonly Vm[], size: Size): object | undefined {
   if (cpu + memory === 0) return undefined;
   return {
     cpu: roundToThreeDigits(cpu, Math.floor) || undefined,
-    memory: memory > 0 ? inGib(memory, Math.floor) : undefined,
+    memory: memory > 0 ? formatGib(memory, Math.floor) : undefined,
   };
 }
 

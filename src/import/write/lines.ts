@@ -32,7 +32,7 @@ export function yamlCommentLines(depth: number, text: string, hanging = "", mark
 }
 
 /** Formats the YAML entry `key: ["a", "b"]`, with each of `texts` quoted, as wrapped lines. */
-export function textList(depth: number, key: string, texts: readonly string[]): string[] {
+export function yamlQuotedListLines(depth: number, key: string, texts: readonly string[]): string[] {
   const indent = "  ".repeat(depth);
   const items = texts.map(
     (text, i) => `${i === 0 ? "[" : ""}${JSON.stringify(text)}${i < texts.length - 1 ? "," : "]"}`,
@@ -44,7 +44,7 @@ export function textList(depth: number, key: string, texts: readonly string[]): 
  * Formats the YAML entry `key: "text"` as wrapped lines. YAML reads each line break from wrapping as one
  * space.
  */
-export function textEntry(depth: number, key: string, text: string): string[] {
+export function yamlQuotedEntryLines(depth: number, key: string, text: string): string[] {
   const indent = "  ".repeat(depth);
   return wrapPieces([`${indent}${key}:`, ...JSON.stringify(text).split(/(?<=\S) (?=\S)/)], `${indent}    `);
 }
@@ -75,7 +75,7 @@ export function roundToThreeDigits(number: number, round = Math.round): number {
   return round(Number((number * scale).toFixed(6))) / scale;
 }
 
-export function inGib(bytes: number, round = Math.round): string {
+export function formatGib(bytes: number, round = Math.round): string {
   return `${Math.max(0.001, roundToThreeDigits(bytes / GIB, round))}GiB`;
 }
 

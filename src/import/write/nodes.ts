@@ -11,7 +11,7 @@ import type { KubernetesNode } from "../node.ts";
 import { addNote } from "../notes/add.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import type { KubernetesWriteContext } from "./context.ts";
-import type { Size } from "./hosts.ts";
+import type { CpuMemorySize } from "./hosts.ts";
 import { EstateNames, sortByName, toNameRanges } from "./names.ts";
 
 export interface NodeGroup {
@@ -19,7 +19,7 @@ export interface NodeGroup {
   /** Maps each node to its name in estate.yaml. Nodes that run in VMs are in the order of those VMs. */
   readonly nodes: ReadonlyMap<KubernetesNode, string>;
   /** The allocatable CPU and memory of each node. */
-  readonly size: Size;
+  readonly size: CpuMemorySize;
   readonly written: RawMap;
   /** The hosts of a group of physical nodes. */
   readonly hosts?: readonly InventoryHost[];
@@ -53,7 +53,7 @@ export function nodeGroupsOf(
           nodes,
           size,
           hosts,
-          written: { ...written, ...writtenSize(size), reserved: undefined },
+          written: { ...written, ...sizeYamlOf(size), reserved: undefined },
         };
       }),
     ...cluster.instances
@@ -66,7 +66,7 @@ export function nodeGroupsOf(
         const size = allocatableOf(context, nodes, vmSize, true);
         const written = {
           instances: `${cluster.name}/${name}`,
-          ...writtenSize(size),
+          ...sizeYamlOf(size),
           in: { [NO_PLACE]: [...nodes.values()] },
         };
         return { name: groupNames.reserve(`${name.replace(/-vm$/, "")}-nodes`), nodes, size, written };
@@ -81,9 +81,9 @@ export function nodeGroupsOf(
 function allocatableOf(
   context: KubernetesWriteContext,
   members: NodeGroup["nodes"],
-  machine: Size,
+  machine: CpuMemorySize,
   isNested: boolean,
-): Size {
+): CpuMemorySize {
   const nodes = [...members.keys()];
   const [cpu, memory] = (["cpu", "memory"] as const).map((kind) => {
     const mean = sumBy(nodes, ({ allocatable }) => allocatable[kind] ?? machine[kind]) / nodes.length;
@@ -93,7 +93,7 @@ function allocatableOf(
     cpu: Math.max(10, Math.floor(cpu * 1000 + 1e-6)) / 1000,
     memory: Math.max(1, Math.floor(memory / MIB)) * MIB,
   };
-  const differs = ({ allocatable }: KubernetesNode, kind: keyof Size): boolean =>
+  const differs = ({ allocatable }: KubernetesNode, kind: keyof CpuMemorySize): boolean =>
     Math.abs((allocatable[kind] ?? size[kind]) / size[kind] - 1) > SIZE_TOLERANCE;
   addNote(
     context,
@@ -106,13 +106,13 @@ function allocatableOf(
 const UNITS = Object.entries({ GiB: GIB, MiB: MIB, GB: 1e9, MB: 1e6, B: 1 });
 
 /** Formats a whole number of bytes without rounding, because pods can fill a node exactly. */
-export function exactSize(bytes: number): string {
+export function formatExactBytes(bytes: number): string {
   const [unit, factor] = UNITS.find(([, each]) => bytes % each === 0) ?? UNITS[UNITS.length - 1];
   return `${bytes / factor}${unit}`;
 }
 
-export function writtenSize({ cpu, memory }: Size): RawMap {
-  return { cpu, memory: exactSize(memory) };
+export function sizeYamlOf({ cpu, memory }: CpuMemorySize): RawMap {
+  return { cpu, memory: formatExactBytes(memory) };
 }
 
 /**

@@ -10,13 +10,16 @@ import { sortByName } from "./names.ts";
 import type { VmConstraints } from "./rules.ts";
 
 /** The hosts that can run instances, keyed by zone. */
-export type Zones = ReadonlyMap<string | undefined, readonly InventoryHost[]>;
+export type HostsByZone = ReadonlyMap<string | undefined, readonly InventoryHost[]>;
 
 /**
  * Groups the hosts that can run instances (`open`) by zone. The result is empty unless VMs can be confined to
  * zones, which requires several zones and a zone for every host.
  */
-export function zonesOf({ cluster, domains }: ClusterWriteContext, open: readonly InventoryHost[]): Zones {
+export function hostsByZoneOf(
+  { cluster, domains }: ClusterWriteContext,
+  open: readonly InventoryHost[],
+): HostsByZone {
   const zones = new Map(grouped(open, ({ place }) => place.zone));
   return zones.size > 1 && cluster.hosts.every((host) => domains.placeOf(host, "zone")) ? zones : new Map();
 }
@@ -25,7 +28,7 @@ export interface GroupPlacementInput extends VmConstraints {
   readonly vms: readonly Vm[];
   /** True if a VM-host rule restricts the group to `hosts`, and false if only host compatibility does. */
   readonly hasHostRule: boolean;
-  readonly zones: Zones;
+  readonly zones: HostsByZone;
   readonly open: readonly InventoryHost[];
   /**
    * True if VMs must be allowed on the controller hosts. By default, the platform reserves those hosts for

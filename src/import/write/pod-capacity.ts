@@ -4,11 +4,11 @@ import type { InventoryWorkload } from "../applications.ts";
 import { MIB, maxOf } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { KubernetesWriteContext } from "./context.ts";
-import type { Size } from "./hosts.ts";
+import type { CpuMemorySize } from "./hosts.ts";
 import type { NodeGroup } from "./nodes.ts";
 
 /** The size of a pod without requests. The CPU request is the smallest that a scenario accepts. */
-const SMALLEST: Size = { cpu: 0.001, memory: MIB };
+const SMALLEST: CpuMemorySize = { cpu: 0.001, memory: MIB };
 const RESOURCES = ["cpu", "memory"] as const;
 
 /**
@@ -39,7 +39,7 @@ export function fitWorkloadsToNodes(
     }
     if (workload.cpu === 0 || workload.memory === 0) addNote(context, "missing-requests", named);
     const sizes = [...new Set(eligible.flatMap((node) => groupOf.get(node)?.size ?? []))];
-    const share = (size: Size): number =>
+    const share = (size: CpuMemorySize): number =>
       Math.min(1, size.cpu / request.cpu) * Math.min(1, size.memory / request.memory);
     const best = maxOf(sizes, share);
     const room = sizes.find((size) => share(size) === best) ?? sizes[0];

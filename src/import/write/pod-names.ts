@@ -10,7 +10,7 @@ import type { InventoryWorkload } from "../applications.ts";
 import { type EstateNames, groupNameOf } from "./names.ts";
 import type { NodeGroup } from "./nodes.ts";
 
-export class PodNames {
+export class WorkloadNames {
   readonly #names: EstateNames;
   readonly #taken: Set<string>;
   readonly #ofWorkload = new Map<number, string>();

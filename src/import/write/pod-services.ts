@@ -15,7 +15,7 @@ import { addNote } from "../notes/add.ts";
 import type { KubernetesWriteContext } from "./context.ts";
 import { scalarOrList, yamlEntryLines } from "./lines.ts";
 import { groupNameOf, sortByName } from "./names.ts";
-import type { PodNames } from "./pod-names.ts";
+import type { WorkloadNames } from "./pod-names.ts";
 
 export interface WrittenService {
   readonly name: string;
@@ -38,9 +38,9 @@ export interface WrittenService {
  */
 const DEPTH_MAX = CHAIN_DEPTH_MAX - 10;
 
-export class PodServices {
+export class WorkloadServiceWriter {
   readonly #context: KubernetesWriteContext;
-  readonly #pods: PodNames;
+  readonly #pods: WorkloadNames;
   readonly #names = new Map<InventoryService, string>();
   readonly #applications = new Map<string, string>();
 
@@ -48,7 +48,7 @@ export class PodServices {
    * Names the services of the workloads in `first`, which get their names before all others. `pods` must
    * already have named these workloads.
    */
-  constructor(context: KubernetesWriteContext, pods: PodNames, first: readonly InventoryWorkload[]) {
+  constructor(context: KubernetesWriteContext, pods: WorkloadNames, first: readonly InventoryWorkload[]) {
     this.#context = context;
     this.#pods = pods;
     const { names, prefix, services } = context;

@@ -1,7 +1,7 @@
 /** Generates the failure domains that stretched storage adds: witnesses, arrays and links between sites. */
 import { LINKED_SITES_MAX } from "../../model/sites.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import type { InventoryCluster, InventoryHost, Level, StorageWitness } from "../inventory.ts";
+import type { InventoryCluster, InventoryHost, LocationLevel, StorageWitness } from "../inventory.ts";
 import type { EstateDomains } from "./domains.ts";
 import { yamlEntryLines } from "./lines.ts";
 import { type EstateNames, sortByName } from "./names.ts";
@@ -10,7 +10,7 @@ import { type EstateNames, sortByName } from "./names.ts";
 const MESH_MAX = 4;
 
 /** Collects the witnesses, arrays and links that stretched storage adds to the estate's domains. */
-export class EstateSites {
+export class StretchedStorageDomains {
   readonly #domains: EstateDomains;
   readonly #names: EstateNames;
   /**
@@ -74,7 +74,7 @@ export class EstateSites {
    * Links the two `sites`, which are locations at `level`, to each other and to the witness's site. Returns
    * false and adds nothing if `#canLink` rejects these links in combination with the existing ones.
    */
-  connect(sites: readonly string[], level: Level, witness: StorageWitness | InventoryHost): boolean {
+  connect(sites: readonly string[], level: LocationLevel, witness: StorageWitness | InventoryHost): boolean {
     const machines = "hosts" in witness ? witness.hosts : [witness];
     const around = machines.map((machine) => this.#domains.placeAround(machine, level)).findLast(Boolean);
     const third = around ?? this.#names.of(witness);

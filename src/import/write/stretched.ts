@@ -2,7 +2,7 @@
 
 import { LINKED_SITES_MAX } from "../../model/sites.ts";
 import type { RawMap } from "../../scenario/paths.ts";
-import type { InventoryCluster, InventoryHost, Level, StretchedStorage } from "../inventory.ts";
+import type { InventoryCluster, InventoryHost, LocationLevel, StretchedStorage } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { ClusterWriteContext } from "./context.ts";
 import { sortByName } from "./names.ts";
@@ -88,7 +88,7 @@ export function addStretchedClusterLinks(
 function sitesOf(
   { domains }: StretchContext,
   halves: readonly (readonly InventoryHost[])[],
-  level: Level,
+  level: LocationLevel,
 ): string[] {
   return sortByName(
     halves.flatMap(([host]) => domains.placeOf(host, level) ?? []),
@@ -104,7 +104,7 @@ export function preferredSite(
   context: StretchContext,
   cluster: InventoryCluster,
   halves: readonly (readonly InventoryHost[])[],
-  level: Level,
+  level: LocationLevel,
 ): string {
   const [first, second] = halves.map(([{ faultDomain, place }]) => {
     const name = faultDomain ?? place[level] ?? "";

@@ -2,7 +2,7 @@
  * Adds an import note on VMs with permanent restrictions that `whatif` checks but an estate cannot express.
  */
 
-import { UNSIMULATED } from "../../catalog/checks/definition.ts";
+import { WHATIF_ONLY_TREATMENT } from "../../catalog/checks/definition.ts";
 import { CHECK_TABLES, type CheckName } from "../../catalog/checks/index.ts";
 import { joined } from "../../text/format/joined.ts";
 import type { InventoryCluster, Vm } from "../inventory.ts";
@@ -18,8 +18,10 @@ export function noteUnsimulatedChecks(context: ClusterWriteContext): void {
   // Report only the checks for permanent restrictions. The other checks concern the state at export time, or
   // have their own notes.
   const isReported = (name: CheckName): boolean =>
-    checks[name]?.simulation === "obeyed" || checks[name]?.simulation === UNSIMULATED;
-  const ofCluster = clusterChecksOf(cluster).filter((name) => checks[name]?.simulation === UNSIMULATED);
+    checks[name]?.simulation === "obeyed" || checks[name]?.simulation === WHATIF_ONLY_TREATMENT;
+  const ofCluster = clusterChecksOf(cluster).filter(
+    (name) => checks[name]?.simulation === WHATIF_ONLY_TREATMENT,
+  );
   const affected = cluster.vms
     .map((vm) => ({ vm, names: [...ofCluster, ...checksOf(vm, cluster).filter(isReported)] }))
     .filter(({ names }) => names.length > 0);
@@ -41,7 +43,7 @@ function clusterChecksOf({ facts, hosts }: InventoryCluster): CheckName[] {
 function checksOf({ limits = [], facts = [], isAgent }: Vm, { platform }: InventoryCluster): CheckName[] {
   const { checks } = CHECK_TABLES[platform];
   const isOmitted = ({ check, effect }: VmFact): boolean =>
-    DOUBTS.includes(effect) || checks[check]?.simulation === UNSIMULATED;
+    DOUBTS.includes(effect) || checks[check]?.simulation === WHATIF_ONLY_TREATMENT;
   return [
     ...[...limits.filter(({ unless, only }) => unless ?? only), ...facts.filter(isOmitted)].map(
       ({ check }) => check,

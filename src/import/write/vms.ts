@@ -1,13 +1,13 @@
 /** Generates the scenario key `vms`, which lists the real VMs in each instance group. */
 
-import { applianceTest } from "../../catalog/appliances.ts";
+import { vmwareAppliancePredicate } from "../../catalog/appliances.ts";
 import { isMap } from "../../scenario/paths.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { shortened } from "../../text/visible.ts";
+import { escapeAndTruncate } from "../../text/visible.ts";
 import type { Note, Vm } from "../inventory.ts";
 import { addGeneralNote } from "../notes/add.ts";
 import type { WrittenCluster } from "./cluster.ts";
-import { inGib, yamlEntryLines } from "./lines.ts";
+import { formatGib, yamlEntryLines } from "./lines.ts";
 import type { EstateNames } from "./names.ts";
 import { sortByName } from "./names.ts";
 
@@ -29,7 +29,7 @@ export function vmLines(clusters: readonly WrittenCluster[], names: EstateNames,
   }
   const hasHosts = sumBy(all, ({ tags = [] }) => 4 + tags.length) <= VALUES_MAX;
   if (!hasHosts) addGeneralNote({ notes }, "too-many-vms-to-list-hosts");
-  const isAppliance = applianceTest(all);
+  const isAppliance = vmwareAppliancePredicate(all);
   return clusters.flatMap(({ name: cluster, instances }) =>
     instances.flatMap(({ name, vms, written }) => [
       ...yamlEntryLines(1, `${cluster}/${name}`),
@@ -51,12 +51,12 @@ function lineOf(
     ...(host === undefined ? [] : [`host: ${quoted(host)}`]),
     ...(folder === undefined ? [] : [`folder: ${quoted(folder)}`]),
     ...(tags.length === 0 ? [] : [`tags: [${tags.map(quoted).join(", ")}]`]),
-    ...(hasSize && cpu && memory ? [`cpu: ${cpu}`, `memory: ${inGib(memory)}`] : []),
-    ...(hasSize && disk ? [`disk: ${inGib(disk)}`] : []),
+    ...(hasSize && cpu && memory ? [`cpu: ${cpu}`, `memory: ${formatGib(memory)}`] : []),
+    ...(hasSize && disk ? [`disk: ${formatGib(disk)}`] : []),
   ];
   return details.length === 0 ? quoted(name) : `{name: ${quoted(name)}, ${details.join(", ")}}`;
 }
 
 function quoted(text: string): string {
-  return JSON.stringify(shortened(text, 250));
+  return JSON.stringify(escapeAndTruncate(text, 250));
 }

@@ -3,13 +3,13 @@
 import type { RawMap } from "../../scenario/paths.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { esxiRelease } from "../formats/vsphere-compatibility.ts";
-import { type Level, STRETCH_LEVELS } from "../inventory.ts";
+import { type LocationLevel, STRETCH_LEVELS } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { ClusterWriteContext } from "./context.ts";
 import { addStretchedClusterLinks, preferredSite } from "./stretched.ts";
 
 /** The kinds of location that can keep replicas apart, in order of preference. */
-const SEPARATORS: readonly Level[] = ["rack", "site", "room", "zone", "row"];
+const SEPARATORS: readonly LocationLevel[] = ["rack", "site", "room", "zone", "row"];
 
 /** Returns the value of the scenario key `storage` that keeps vSAN's replicas in separate fault domains. */
 export function vsanStorage(context: ClusterWriteContext): string | RawMap {
@@ -21,7 +21,7 @@ export function vsanStorage(context: ClusterWriteContext): string | RawMap {
   const needed = witness ? 2 : 3;
   if (!witness && (faultDomains.length < needed || hosts.every(({ faultDomain }) => !faultDomain)))
     return "vsan";
-  const placesAt = (level: Level, among = hosts) =>
+  const placesAt = (level: LocationLevel, among = hosts) =>
     new Set(among.map((host) => domains.placeOf(host, level)));
   const usable = (witness ? STRETCH_LEVELS : SEPARATORS).filter(
     (level) => !placesAt(level).has(undefined) && placesAt(level).size >= needed,

@@ -14,10 +14,10 @@ import type { KubernetesWriteContext } from "./context.ts";
 import { CountedResources } from "./counted-resources.ts";
 import { scalarOrList, yamlEntryLines } from "./lines.ts";
 import { mostCommon, sortByName } from "./names.ts";
-import { exactSize, type NodeGroup, nodeGroupsOf, TopologyLabels, writtenSize } from "./nodes.ts";
+import { formatExactBytes, type NodeGroup, nodeGroupsOf, sizeYamlOf, TopologyLabels } from "./nodes.ts";
 import { fitWorkloadsToNodes } from "./pod-capacity.ts";
-import { PodNames } from "./pod-names.ts";
-import { PodServices, type WrittenService } from "./pod-services.ts";
+import { WorkloadNames } from "./pod-names.ts";
+import { WorkloadServiceWriter, type WrittenService } from "./pod-services.ts";
 import { stretchedStorage } from "./stretched.ts";
 
 /** The number of copies that Longhorn and the example pools of Rook keep. */
@@ -36,7 +36,7 @@ export interface WrittenKubernetes {
   readonly groupNames: readonly string[];
   readonly nodeNames: NodeGroup["nodes"];
   readonly services: readonly WrittenService[];
-  readonly proposals: Pick<PodServices, "nameOf">;
+  readonly proposals: Pick<WorkloadServiceWriter, "nameOf">;
 }
 
 /**
@@ -61,10 +61,10 @@ export function writeKubernetes(
   const name = metal?.name ?? names.reserve(`${prefix}kubernetes`);
   const labels = new TopologyLabels(context, groups, workloads);
   const resources = new CountedResources(workloads, groups, names.isAnonymous);
-  const pods = new PodNames(names, groups);
+  const pods = new WorkloadNames(names, groups);
   const first = workloads.filter(({ namesFirst }) => namesFirst);
   pods.assign(first);
-  const proposals = new PodServices(context, pods, first);
+  const proposals = new WorkloadServiceWriter(context, pods, first);
   const machines = clusters.flatMap(({ hosts, instances }) =>
     [...hosts, ...instances].map((group) => group.name),
   );
@@ -218,7 +218,7 @@ function platformOf(context: KubernetesWriteContext, nodes: readonly KubernetesN
 
 function settingsOf(
   workload: InventoryWorkload,
-  { labels, pods, groups }: { labels: TopologyLabels; pods: PodNames; groups: readonly NodeGroup[] },
+  { labels, pods, groups }: { labels: TopologyLabels; pods: WorkloadNames; groups: readonly NodeGroup[] },
   storage: unknown,
 ): RawMap {
   const { id, kind, count, priority, preempts, volume, budget } = workload;
@@ -246,7 +246,7 @@ function settingsOf(
   return {
     kind: kind === "Deployment" ? undefined : kind,
     count: kind === "DaemonSet" ? undefined : count,
-    ...writtenSize(workload),
+    ...sizeYamlOf(workload),
     priority: priority || undefined,
     preemptionPolicy: preempts ? undefined : "Never",
     apart: keysOf(workload.apart),
@@ -254,7 +254,7 @@ function settingsOf(
     preferApart: keysOf(workload.preferApart),
     spread: scalarOrList(spread),
     storage,
-    disk: volume?.size ? exactSize(Math.ceil(volume.size)) : undefined,
+    disk: volume?.size ? formatExactBytes(Math.ceil(volume.size)) : undefined,
     accessMode: volume && !volume.isExclusive ? "ReadWriteMany" : undefined,
     zonal: (volume?.scope === "zone" && labels.hasZones && kind !== "DaemonSet") || undefined,
     disruptionBudget: budget && {

@@ -7,17 +7,17 @@ import { NONE } from "../../kernel/none.ts";
 import type {
   Assumptions,
   CascadeScalings,
-  DataScalings,
   FailureScalings,
   RecoveryScalings,
   Scaling,
+  ServiceDataScalings,
 } from "../../model/uncertainty/assumptions.ts";
 import type {
-  Dependence,
-  DowntimeResponse,
+  DowntimeFormula,
   DowntimeTerm,
+  SettingDependence,
 } from "../../statistics/uncertainty/plausible-range.ts";
-import type { Rows } from "../../tables/batch-rows.ts";
+import type { TableRows } from "../../tables/batch-rows.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { CHAINS, INCIDENTS, OUTAGES } from "../../tables/tables.ts";
 
@@ -94,7 +94,7 @@ interface TracedIncident {
    * The scalings of the first service in the chain that holds data. Such a service has its own scalings
    * because responders recover it differently from a single VM.
    */
-  readonly data: DataScalings | undefined;
+  readonly data: ServiceDataScalings | undefined;
 }
 
 const CERTAIN: FailureScalings = {
@@ -117,18 +117,18 @@ const UNTRACED: TracedIncident = {
   data: undefined,
 };
 
-export class AssumedDowntime {
+export class DowntimeByAssumption {
   readonly #assumptions: Assumptions;
   /** The failure modes by cause and then by component, where -1 stands for any component. */
   readonly #failures = new Map<number, Map<number, FailureScalings>>();
   readonly #cascades: ReadonlyMap<number, CascadeScalings>;
-  readonly #withData: ReadonlyMap<number, DataScalings>;
+  readonly #withData: ReadonlyMap<number, ServiceDataScalings>;
   /**
    * How each scaling depends on the assumed values, as the model defines it. `#raceOf` appends an entry for
    * each kind of outage that ends with either a repair or a manual failover, whichever comes first.
    */
-  readonly #dependences: Dependence[];
-  readonly #races = new Map<DataScalings, Map<FailureScalings["times"], Scaling>>();
+  readonly #dependences: SettingDependence[];
+  readonly #races = new Map<ServiceDataScalings, Map<FailureScalings["times"], Scaling>>();
   readonly #byService: Product[] = [];
 
   constructor(assumptions: Assumptions) {
@@ -144,7 +144,7 @@ export class AssumedDowntime {
   }
 
   /** Returns the downtime of `service` as a function of the assumptions. */
-  of(service: number): DowntimeResponse {
+  of(service: number): DowntimeFormula {
     const { settings } = this.#assumptions;
     return { settings, dependences: this.#dependences, terms: this.#byService[service]?.terms() ?? [] };
   }
@@ -159,7 +159,7 @@ export class AssumedDowntime {
     chains: ColumnsOf<typeof CHAINS>,
     from: number,
     to: number,
-    incidents: Rows<typeof INCIDENTS>,
+    incidents: TableRows<typeof INCIDENTS>,
   ): void {
     const frequencies: Scaling[] = [];
     const earlier: TracedIncident[] = [];
@@ -187,7 +187,7 @@ export class AssumedDowntime {
    * replication and incident.
    */
   #failureIn(
-    { rows, columns }: Rows<typeof INCIDENTS>,
+    { rows, columns }: TableRows<typeof INCIDENTS>,
     replication: number,
     incident: number,
   ): FailureScalings {
@@ -258,7 +258,7 @@ export class AssumedDowntime {
    * Returns the scaling of the time until either responders complete a manual failover or the primary is
    * repaired, whichever comes first.
    */
-  #raceOf(data: DataScalings, { times }: FailureScalings): Scaling {
+  #raceOf(data: ServiceDataScalings, { times }: FailureScalings): Scaling {
     if (times === undefined || times.length === 0) return data.response;
     if ([times, data.failover].every(([longest]) => longest.mean === Infinity)) return NONE;
     const races = this.#races.get(data) ?? new Map<FailureScalings["times"], Scaling>();
@@ -280,7 +280,7 @@ export class AssumedDowntime {
     let recovery: RecoveryScalings | undefined;
     let exposure = failure.duration;
     let restore = NONE;
-    let data: DataScalings | undefined;
+    let data: ServiceDataScalings | undefined;
     for (let row = first + 1; row < end; row++) {
       data ??= this.#withData.get(part[row]);
       const instance = part[row] - firstInstance;

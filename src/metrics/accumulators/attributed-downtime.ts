@@ -5,7 +5,7 @@
 
 import { PHASES } from "../../engine/attribution/phases.ts";
 import type { Levels } from "../../model/structure/levels.ts";
-import { type Rows, rowsByReplication } from "../../tables/batch-rows.ts";
+import { rowRangesByReplication, type TableRows } from "../../tables/batch-rows.ts";
 import type { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
 import { Breakdown } from "./breakdown.ts";
 import { DegradedCauses } from "./degraded-causes.ts";
@@ -96,15 +96,15 @@ export class AttributedDowntime {
 export function addAttributedDowntime(
   attributed: readonly AttributedDowntime[],
   levels: Levels,
-  totals: Rows<typeof REPLICATIONS>,
-  { rows, columns }: Rows<typeof OUTAGES>,
+  totals: TableRows<typeof REPLICATIONS>,
+  { rows, columns }: TableRows<typeof OUTAGES>,
 ): void {
   const { downtime_s, outages } = totals.columns;
   const { service, duration_s, cause, part, weight } = columns;
   const phases = PHASES.map((phase) => columns[`${phase}_s`]);
   let row = 0;
   const replications = replicationsOf(totals, attributed.length);
-  for (const { first, end } of rowsByReplication(replications, { rows, columns })) {
+  for (const { first, end } of rowRangesByReplication(replications, { rows, columns })) {
     for (const downtime of attributed) {
       downtime.addReplication(downtime_s[row], outages[row]);
       row++;

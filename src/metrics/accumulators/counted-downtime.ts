@@ -3,7 +3,7 @@
  * in certain hours.
  */
 import { NONE } from "../../kernel/none.ts";
-import { openSpans, secondsWithinHours } from "../../model/hours.ts";
+import { intervalsWithinHours, secondsWithinHours } from "../../model/hours.ts";
 import type { BudgetObjective } from "../../model/services.ts";
 import { type DowntimeSpan, downtimeOf } from "../../statistics/windows/breaches.ts";
 import type { SampledHistory, WeightedEpisode } from "../../statistics/windows/synthesis.ts";
@@ -14,7 +14,7 @@ import type { OutageLog, PlannedTime } from "./outage-log.ts";
 /** The shortest unplanned part of an outage, in seconds. Anything shorter is a rounding error. */
 const UNPLANNED_MIN = 1e-5;
 
-export class CountedDowntime {
+export class SloDowntimeAccumulator {
   readonly slo: BudgetObjective;
   /** The weighted share of the SLO's hours in which counted downtime occurred, per replication. */
   readonly shares = new NumberList();
@@ -83,7 +83,7 @@ export function countedHistories(log: OutageLog, scope: Scope): SampledHistory[]
     }
     for (; replications[outage] === replication; outage++) {
       const part = countedPart(scope, log.warmUp + starts[outage], durations[outage], log.plannedOf(outage));
-      const spans: DowntimeSpan[] = openSpans(scope.hours, ...part).map(([from, to]) => ({
+      const spans: DowntimeSpan[] = intervalsWithinHours(scope.hours, ...part).map(([from, to]) => ({
         start: from - log.warmUp,
         end: to - log.warmUp,
         isFatal: false,

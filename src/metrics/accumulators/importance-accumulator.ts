@@ -13,7 +13,7 @@ import type { PARTS } from "../../tables/tables.ts";
  * - `contributing`: the downtime to which it contributed.
  * - `down`: the total downtime of the service.
  */
-export interface PartSums {
+export interface ComponentImportanceSums {
   /** The number of replications in which the component failed. */
   failedCount: number;
   failed: number;
@@ -49,7 +49,7 @@ export interface DowntimeSums {
 
 export class ImportanceAccumulator {
   readonly services: readonly DowntimeSums[];
-  readonly #parts = new Map<number, PartSums[]>();
+  readonly #parts = new Map<number, ComponentImportanceSums[]>();
   readonly #hasUncertainty: boolean;
 
   constructor(services: number, hasUncertainty = false) {
@@ -61,7 +61,7 @@ export class ImportanceAccumulator {
    * Returns the index of each component that has failed, with the per-service sums from which its effect on
    * downtime is estimated.
    */
-  parts(): Iterable<[part: number, sums: readonly PartSums[]]> {
+  parts(): Iterable<[part: number, sums: readonly ComponentImportanceSums[]]> {
     return this.#parts;
   }
 
@@ -99,7 +99,7 @@ export class ImportanceAccumulator {
     }
   }
 
-  #sumsOf(part: number): PartSums[] {
+  #sumsOf(part: number): ComponentImportanceSums[] {
     let sums = this.#parts.get(part);
     if (sums === undefined) {
       sums = this.services.map(() => ({
@@ -126,7 +126,7 @@ export class ImportanceAccumulator {
   }
 }
 
-function addFailed(sums: PartSums, failed: number, down: number): void {
+function addFailed(sums: ComponentImportanceSums, failed: number, down: number): void {
   sums.failedCount++;
   sums.failed += failed;
   sums.failedSquares += failed * failed;
@@ -134,7 +134,7 @@ function addFailed(sums: PartSums, failed: number, down: number): void {
 }
 
 function addDowntime(
-  sums: PartSums,
+  sums: ComponentImportanceSums,
   failed: number,
   down: number,
   contributing: number,

@@ -17,7 +17,7 @@ export interface PlannedTime {
   readonly atStart: number;
 }
 
-export const UNPLANNED: PlannedTime = { total: 0, atStart: 0 };
+export const NO_PLANNED_TIME: PlannedTime = { total: 0, atStart: 0 };
 
 export class OutageLog {
   /** The start of each outage, in seconds since the end of the warm-up. */
@@ -71,7 +71,7 @@ export class OutageLog {
   }
 
   plannedOf(outage: number): PlannedTime {
-    return this.#planned.get(outage) ?? UNPLANNED;
+    return this.#planned.get(outage) ?? NO_PLANNED_TIME;
   }
 
   /** Starts the next replication. `outages` is the number of `addOutage` calls that will follow for it. */
@@ -88,7 +88,7 @@ export class OutageLog {
     isCensored: boolean,
     weight = 1,
     branch = NONE,
-    planned = UNPLANNED,
+    planned = NO_PLANNED_TIME,
     chained?: ChainedOutage,
   ): void {
     const stride = branch === NONE ? 1 : this.#stride;

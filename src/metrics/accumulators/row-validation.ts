@@ -18,7 +18,7 @@ const DICTIONARIES = new WeakMap<Model, Record<string, readonly string[]>>();
  * Returns the lists of names (such as services and causes) that the dictionary-encoded columns of a model's
  * result tables index into, keyed by the name of the list.
  */
-export function dictionaries(model: Model): Record<string, readonly string[]> {
+export function nameDictionariesOf(model: Model): Record<string, readonly string[]> {
   const known = DICTIONARIES.get(model) ?? {
     variants: [model.name],
     services: model.services.map(({ name }) => name),

@@ -25,8 +25,8 @@ import {
   NO_UNCERTAINTY,
   type ParameterUncertainty,
 } from "../../statistics/uncertainty/parameter-uncertainty.ts";
-import type { DowntimeResponse, DowntimeTerm } from "../../statistics/uncertainty/plausible-range.ts";
-import { type Rows, rowsByReplication, rowsOf } from "../../tables/batch-rows.ts";
+import type { DowntimeFormula, DowntimeTerm } from "../../statistics/uncertainty/plausible-range.ts";
+import { rowRangesByReplication, rowsOf, type TableRows } from "../../tables/batch-rows.ts";
 import type { ColumnBatch, ColumnsOf } from "../../tables/table.ts";
 import {
   ACTIVITY,
@@ -38,7 +38,7 @@ import {
   REPLICATIONS,
   VIOLATIONS,
 } from "../../tables/tables.ts";
-import { AssumedDowntime } from "./assumed-downtime.ts";
+import { DowntimeByAssumption } from "./assumed-downtime.ts";
 import { AttributedDowntime, addAttributedDowntime } from "./attributed-downtime.ts";
 import { CutSets } from "./cut-sets.ts";
 import { ImportanceAccumulator } from "./importance-accumulator.ts";
@@ -203,7 +203,7 @@ export class RunAccumulator {
    * The downtime, broken down by the assumed values that it depends on. Undefined if the model has no assumed
    * values.
    */
-  readonly assumed: AssumedDowntime | undefined;
+  readonly assumed: DowntimeByAssumption | undefined;
   readonly savings: RecoverySavings | undefined;
   readonly importance: ImportanceAccumulator;
   readonly activity: Readonly<Record<ActivityColumn, NumberList>>;
@@ -219,7 +219,7 @@ export class RunAccumulator {
     this.services = model.services.map((_, number) => this.#serviceAccumulators.of(number));
     this.attributed = model.services.map(() => new AttributedDowntime());
     this.cutSets = model.services.map(() => new CutSets());
-    this.assumed = model.assumptions && new AssumedDowntime(model.assumptions);
+    this.assumed = model.assumptions && new DowntimeByAssumption(model.assumptions);
     this.savings = model.createSavings?.();
     this.importance = new ImportanceAccumulator(model.services.length, !uncertainty.isNone);
     this.rules = (model.rules?.list ?? []).map(() => new RuleAccumulator());
@@ -236,7 +236,7 @@ export class RunAccumulator {
   }
 
   /** Returns the weighted sum of the unavailabilities of `services`, as a function of the assumed values. */
-  responseOf(services: readonly number[], weights: readonly number[] = []): DowntimeResponse {
+  responseOf(services: readonly number[], weights: readonly number[] = []): DowntimeFormula {
     const { assumed, model } = this;
     const observed = this.#replications * (model.horizon - model.warmUp);
     const terms = services.flatMap((service, i): DowntimeTerm[] => {
@@ -270,17 +270,17 @@ export class RunAccumulator {
     this.#addImportance(totals, rowsOf(batches, PARTS));
   }
 
-  #addDegraded({ columns }: Rows<typeof ACTIVITY>, degraded: Rows<typeof DEGRADED>): void {
+  #addDegraded({ columns }: TableRows<typeof ACTIVITY>, degraded: TableRows<typeof DEGRADED>): void {
     if (degraded.rows === 0) return;
     let replication = this.#replications;
-    for (const { first, end } of rowsByReplication(columns.replication, degraded)) {
+    for (const { first, end } of rowRangesByReplication(columns.replication, degraded)) {
       for (let row = first; row < end; row++)
         this.attributed[degraded.columns.service[row]].degraded.add(degraded.columns, row, replication);
       replication++;
     }
   }
 
-  #addActivity({ rows, columns }: Rows<typeof ACTIVITY>): void {
+  #addActivity({ rows, columns }: TableRows<typeof ACTIVITY>): void {
     for (const name of ACTIVITY_COLUMNS) this.activity[name].pushAll(columns[name]);
     for (let row = 0; row < rows; row++) this.#events += columns.events[row];
     this.#replications += rows;
@@ -288,9 +288,9 @@ export class RunAccumulator {
 
   /** Adds each outage's cut set, the failures that together caused it. */
   #addCutSets(
-    outages: Rows<typeof OUTAGES>,
-    chains: Rows<typeof CHAINS>,
-    incidents: Rows<typeof INCIDENTS>,
+    outages: TableRows<typeof OUTAGES>,
+    chains: TableRows<typeof CHAINS>,
+    incidents: TableRows<typeof INCIDENTS>,
   ): void {
     const { service, duration_s, weight } = outages.columns;
     forEachChain(outages, chains, (outage, first, end) => {
@@ -300,10 +300,10 @@ export class RunAccumulator {
     });
   }
 
-  #addImportance(totals: Rows<typeof REPLICATIONS>, parts: Rows<typeof PARTS>): void {
+  #addImportance(totals: TableRows<typeof REPLICATIONS>, parts: TableRows<typeof PARTS>): void {
     const services = this.services.length;
     let row = 0;
-    for (const { first, end } of rowsByReplication(replicationsOf(totals, services), parts)) {
+    for (const { first, end } of rowRangesByReplication(replicationsOf(totals, services), parts)) {
       const downtimes = totals.columns.downtime_s.subarray(row, row + services);
       this.importance.addReplication(downtimes, parts.columns, first, end);
       row += services;
@@ -311,8 +311,8 @@ export class RunAccumulator {
   }
 
   /** Adds the rule violations of each replication. A replication without rows in `violations` had none. */
-  #addRules({ columns }: Rows<typeof ACTIVITY>, violations: Rows<typeof VIOLATIONS>): void {
-    for (const { first, end } of rowsByReplication(columns.replication, violations)) {
+  #addRules({ columns }: TableRows<typeof ACTIVITY>, violations: TableRows<typeof VIOLATIONS>): void {
+    for (const { first, end } of rowRangesByReplication(columns.replication, violations)) {
       addViolations(this.rules, violations.columns, first, end);
     }
   }
@@ -323,20 +323,20 @@ export class RunAccumulator {
  * tables must list outages in the same order.
  */
 export function forEachChain(
-  outages: Rows<typeof OUTAGES>,
-  chains: Rows<typeof CHAINS>,
+  outages: TableRows<typeof OUTAGES>,
+  chains: TableRows<typeof CHAINS>,
   visit: (outage: number, first: number, end: number) => void,
 ): void {
   let chain = 0;
   for (let outage = 0; outage < outages.rows; outage++) {
     const first = chain;
-    while (chain < chains.rows && isOfOutage(chains.columns, chain, outages.columns, outage)) chain++;
+    while (chain < chains.rows && isChainRowOfOutage(chains.columns, chain, outages.columns, outage)) chain++;
     visit(outage, first, chain);
   }
 }
 
 /** Returns whether row `chain` of `chains` belongs to the outage in row `outage` of `outages`. */
-export function isOfOutage(
+export function isChainRowOfOutage(
   chains: ColumnsOf<typeof CHAINS>,
   chain: number,
   outages: ColumnsOf<typeof OUTAGES>,

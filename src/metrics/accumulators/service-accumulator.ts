@@ -12,14 +12,14 @@ import { blockedShare } from "../../statistics/blocking.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { LOSSES, UNFORCED } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
-import { CountedDowntime } from "./counted-downtime.ts";
+import { SloDowntimeAccumulator } from "./counted-downtime.ts";
 import { branchEpisodes, type CombineOutage, combinerForOutageLimits } from "./episodes.ts";
 import { Exceedances } from "./exceedances.ts";
 import { LossAccumulator } from "./loss-accumulator.ts";
 import { NumberList } from "./number-list.ts";
 import { OutageChains, type OutageNumbers } from "./outage-chains.ts";
-import { OutageLog, UNPLANNED } from "./outage-log.ts";
-import { type ShareLimit, shareLimitsOf } from "./share-limits.ts";
+import { NO_PLANNED_TIME, OutageLog } from "./outage-log.ts";
+import { type PoolingTolerance, poolingTolerancesOf } from "./share-limits.ts";
 import { YearlyDowntime } from "./yearly-downtime.ts";
 
 /**
@@ -55,7 +55,7 @@ export class ServiceAccumulator {
    * The counted downtime of each SLO that has a window, excludes maintenance or applies only in certain
    * hours.
    */
-  readonly counted: readonly CountedDowntime[];
+  readonly counted: readonly SloDowntimeAccumulator[];
   /** The losses of data. Undefined unless the service has data whose loss is simulated. */
   readonly losses: LossAccumulator | undefined;
   /** Each RTO and RPO, with its breaches. */
@@ -96,7 +96,7 @@ export class ServiceAccumulator {
    * per rollout, or per scheduled demand. It is 0 for other causes.
    */
   regularChances: readonly number[] = [];
-  readonly shareLimits: readonly ShareLimit[];
+  readonly shareLimits: readonly PoolingTolerance[];
   /**
    * The distinct outage durations, in seconds, at which a single outage breaches one of the service's SLOs.
    * The list also contains Infinity.
@@ -140,13 +140,13 @@ export class ServiceAccumulator {
       Math.max(1, limit),
     );
     this.capped = this.limits.map(() => ({ all: 0, regular: 0, forced: 0 }));
-    this.shareLimits = shareLimitsOf([...yearly, ...budgets]);
+    this.shareLimits = poolingTolerancesOf([...yearly, ...budgets]);
     this.losses = hasData && new LossAccumulator(warmUp, horizon, outagesMax);
     this.recovery = recovery.map((slo) => ({
       slo,
       breaches: new Exceedances(slo, warmUp, horizon),
     }));
-    this.counted = budgets.map((slo) => new CountedDowntime(slo, warmUp, horizon));
+    this.counted = budgets.map((slo) => new SloDowntimeAccumulator(slo, warmUp, horizon));
     this.observed = horizon - warmUp;
     this.yearly = new YearlyDowntime(warmUp, this.observed);
     this.outages = new OutageLog(warmUp, outagesMax, budgets.length > 0 ? REPLICATIONS_WITH_WINDOWS : 0);
@@ -184,7 +184,7 @@ export class ServiceAccumulator {
     weight = 1,
     branch = NONE,
     cause = NONE,
-    planned = UNPLANNED,
+    planned = NO_PLANNED_TIME,
     numbers?: OutageNumbers,
   ): void {
     if (branch === NONE) this.yearly.addOutage(start, duration);

@@ -2,13 +2,13 @@
 
 import type { LastingEffect } from "../../engine/rare-events/lasting-effects.ts";
 import type { PrescannedOutage } from "../../engine/rare-events/outage-prescan.ts";
-import { type SourceClass, unseenShare } from "../../engine/rare-events/source-classes.ts";
+import { downtimeOverestimateBound, type SourceClass } from "../../engine/rare-events/source-classes.ts";
 import { type Service, simulatesDataLoss } from "../../model/services.ts";
-import { type Rows, rowsByReplication, rowsOf } from "../../tables/batch-rows.ts";
+import { rowRangesByReplication, rowsOf, type TableRows } from "../../tables/batch-rows.ts";
 import type { ColumnBatch, Table } from "../../tables/table.ts";
 import { LOSSES, OUTAGES, REPLICATIONS, UNFORCED } from "../../tables/tables.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { UNPLANNED } from "./outage-log.ts";
+import { NO_PLANNED_TIME } from "./outage-log.ts";
 import { type AccumulatedService, ServiceAccumulator } from "./service-accumulator.ts";
 
 /** The properties of a model that are needed to accumulate and estimate the downtime of its services. */
@@ -82,7 +82,7 @@ export class ServiceAccumulators {
       accumulator.lastingEffects = lastingEffects[service] ?? [];
       accumulator.prescanned = prescannedOf.get(service) ?? [];
       accumulator.overcountedShare = () =>
-        accumulator.hasBranches ? unseenShare(sources, horizon, accumulator.replications) : 0;
+        accumulator.hasBranches ? downtimeOverestimateBound(sources, horizon, accumulator.replications) : 0;
     }
   }
 
@@ -111,7 +111,10 @@ export class ServiceAccumulators {
     const { planned_s, planned_at_start_s, outage: numbers, previous_outage } = outages.columns;
     const rows = new Uint32Array(this.#byNumber.length);
     let row = 0;
-    for (const { first, end } of rowsByReplication(replicationsOf(totals, this.#byNumber.length), outages)) {
+    for (const { first, end } of rowRangesByReplication(
+      replicationsOf(totals, this.#byNumber.length),
+      outages,
+    )) {
       const replication = totals.columns.replication[row];
       rows.fill(0);
       for (let outage = first; outage < end; outage++) rows[service[outage]]++;
@@ -125,7 +128,7 @@ export class ServiceAccumulators {
         const planned =
           planned_s[outage] > 0
             ? { total: planned_s[outage], atStart: planned_at_start_s[outage] }
-            : UNPLANNED;
+            : NO_PLANNED_TIME;
         this.#byNumber[service[outage]]?.addOutage(
           start_s[outage],
           duration_s[outage],
@@ -149,6 +152,6 @@ export class ServiceAccumulators {
  * Returns the distinct replication numbers in rows of the replications table, which has `services` rows per
  * replication.
  */
-export function replicationsOf({ columns }: Rows<typeof REPLICATIONS>, services: number): Uint32Array {
+export function replicationsOf({ columns }: TableRows<typeof REPLICATIONS>, services: number): Uint32Array {
   return columns.replication.filter((_, row) => row % services === 0);
 }

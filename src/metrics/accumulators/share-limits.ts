@@ -16,7 +16,7 @@ const TOLERATED_SHARE = 0.1;
  * The error tolerance of an SLO on a share of years or windows. Two outages together can breach such an SLO,
  * although neither does so alone.
  */
-export interface ShareLimit {
+export interface PoolingTolerance {
   /** The error budget of one year or window, in seconds. */
   readonly budget: number;
   /** The largest harmless error in the number of breaches per year. */
@@ -34,7 +34,7 @@ export interface ShareLimit {
   regular: number;
 }
 
-export function shareLimitsOf(slos: readonly BudgetObjective[]): ShareLimit[] {
+export function poolingTolerancesOf(slos: readonly BudgetObjective[]): PoolingTolerance[] {
   return slos.flatMap(({ availability, window = YEAR, years, windows, hours }) => {
     if (availability === undefined || (years ?? windows) === undefined) return [];
     const allowed = Math.min(1 - (years ?? 0), ((1 - (windows ?? 0)) * YEAR) / window);

@@ -5,9 +5,9 @@
 import { join } from "node:path";
 import type { Model } from "../../model/model.ts";
 import { verifiedPath } from "../../storage/folder/checksums.ts";
-import { type ReadTable, readInBatches } from "../../storage/read-table.ts";
+import { type LoadedTable, readInBatches } from "../../storage/read-table.ts";
 import { damagedFileError } from "../../storage/results-error.ts";
-import { replicationColumn, rowsBetween } from "../../tables/batch-rows.ts";
+import { replicationColumn, rowsOfReplicationRange } from "../../tables/batch-rows.ts";
 import {
   type ColumnArray,
   type ColumnBatch,
@@ -18,7 +18,7 @@ import {
 } from "../../tables/table.ts";
 import { findRowProblem, type RowLimits } from "./row-validation.ts";
 
-export interface RowsOfRun {
+export interface StoredRunSource {
   readonly folder: string;
   readonly model: Pick<Model, "horizon" | "warmUp"> & {
     readonly services: readonly { readonly name: string }[];
@@ -39,7 +39,7 @@ export interface RowsOfRun {
  * host "b" the code 1. A repeated name gets its first index.
  */
 export async function* storedRows(
-  { folder, model, finished, isStaged }: RowsOfRun,
+  { folder, model, finished, isStaged }: StoredRunSource,
   tables: readonly Table[],
   names: RowLimits["names"] = {},
 ): AsyncGenerator<{ readonly from: number; readonly to: number; readonly batches: ColumnBatch[] }> {
@@ -66,7 +66,7 @@ class Cursor {
   readonly #path: string;
   readonly #table: Table;
   readonly #limits: RowLimits;
-  readonly #batches: AsyncGenerator<ReadTable<Table>>;
+  readonly #batches: AsyncGenerator<LoadedTable<Table>>;
   /** The rows that have been read from the file but not yet returned by `take`. */
   #rows: ColumnBatch;
   /**
@@ -105,7 +105,7 @@ class Cursor {
   }
 
   take(from: number, to: number, isLast: boolean): ColumnBatch {
-    const rows = isLast ? this.#rows.rows : rowsBetween(this.#rows, this.#table, 0, to).rows;
+    const rows = isLast ? this.#rows.rows : rowsOfReplicationRange(this.#rows, this.#table, 0, to).rows;
     const taken = slicedBatch(this.#rows, 0, rows);
     const problem = findRowProblem(taken, this.#table, this.#limits, { from, to });
     if (problem !== undefined) throw damagedFileError(this.#path, problem);
@@ -121,7 +121,7 @@ class Cursor {
    * Renumbers a batch's dictionary-encoded columns from the file's name indexes to the model's. A name that
    * the model lacks gets an index that fails validation.
    */
-  #translateCodes({ rows, columns, names }: ReadTable<Table>): ColumnBatch {
+  #translateCodes({ rows, columns, names }: LoadedTable<Table>): ColumnBatch {
     this.#codes ??= this.#table.columns.map(({ name, dictionary }) => {
       const known = dictionary === undefined ? undefined : this.#limits.names[dictionary];
       if (known === undefined) return undefined;

@@ -8,10 +8,10 @@ import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { formatMoney, formatMoneyInterval } from "../../text/format/format.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
 import { type IntervalOptions, shareOfTime } from "./estimators.ts";
-import { exact, type MetricCatalog, type MetricFamily } from "./metric.ts";
+import { exactInterval, type MetricCatalog, type MetricFamily } from "./metric.ts";
 
 /** The placeholder unit of all cost metrics. In metrics.arrow, the scenario's currency replaces it. */
-export const CURRENCY = "currency";
+export const CURRENCY_PLACEHOLDER = "currency";
 
 export interface CostTotals {
   /** The total cost excluding optional items. The field `most` is the total including them. */
@@ -29,9 +29,9 @@ export function costTotals({ items }: Cost): CostTotals {
  * Defines the metric that is reported separately for each cost item in the scenario: the item's cost over the
  * period.
  */
-export const COST_ITEMS = {
+export const COST_ITEM_FAMILIES = {
   cost_period: {
-    unit: CURRENCY,
+    unit: CURRENCY_PLACEHOLDER,
     each: "ITEM",
     description: "Cost of one item: amount × count, scaled to the period if it recurs. Exact.",
     estimate: ({ items }) => items.map(({ name, total }) => ({ of: name, value: exactCost(total) })),
@@ -39,16 +39,16 @@ export const COST_ITEMS = {
 } satisfies Readonly<Record<string, MetricFamily<Pick<Cost, "items">>>>;
 
 /** The metrics for the total of the cost items that the scenario lists, excluding the cost of downtime. */
-export const ITEM_TOTALS = {
+export const COST_TOTAL_METRICS = {
   cost_period: {
-    unit: CURRENCY,
+    unit: CURRENCY_PLACEHOLDER,
     label: "cost excluding downtime",
     description: "Total of the items that are not optional. Exact.",
     format: formatExactCost,
     estimate: (cost) => exactCost(costTotals(cost).least),
   },
   cost_period_with_optional: {
-    unit: CURRENCY,
+    unit: CURRENCY_PLACEHOLDER,
     label: "cost with optional items",
     description: "Total of all items. Exact.",
     format: formatExactCost,
@@ -64,9 +64,9 @@ interface DowntimeSource extends IntervalOptions {
 }
 
 /** The metric for the expected cost of downtime, which applies to one service or to all services together. */
-export const DOWNTIME_COST = {
+export const DOWNTIME_COST_METRICS = {
   cost_downtime_period: {
-    unit: CURRENCY,
+    unit: CURRENCY_PLACEHOLDER,
     label: "expected downtime cost",
     description: "Expected downtime cost: unavailability × price of downtime × period.",
     format: formatMoneyInterval,
@@ -75,7 +75,7 @@ export const DOWNTIME_COST = {
 } satisfies MetricCatalog<DowntimeSource>;
 
 function exactCost(amount: number): Interval {
-  return exact(amount, 0, "sum of what the scenario states");
+  return exactInterval(amount, 0, "sum of what the scenario states");
 }
 
 function formatExactCost({ estimate }: Interval, currency: string) {

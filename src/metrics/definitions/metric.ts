@@ -4,7 +4,7 @@
  */
 
 import type { Interval } from "../../statistics/interval.ts";
-import type { Formatted } from "../../text/format/format.ts";
+import type { FormattedEstimate } from "../../text/format/format.ts";
 
 export interface Metric<Source> {
   readonly unit: string;
@@ -30,7 +30,7 @@ export interface Metric<Source> {
    * Formats a value of the metric for display. `unit` matters only for costs, where it is the scenario's
    * currency.
    */
-  readonly format: (value: Interval, unit: string) => Formatted;
+  readonly format: (value: Interval, unit: string) => FormattedEstimate;
   /**
    * Estimates the metric, or returns undefined if the metric does not apply. The result's `observations`
    * field is the number of replications that the estimate is based on.
@@ -133,7 +133,7 @@ export function normalizeInterval({
  * Returns a value without a confidence interval, for a quantity that is counted or specified and not
  * estimated.
  */
-export function exact(estimate: number, replications: number, method: string): Interval {
+export function exactInterval(estimate: number, replications: number, method: string): Interval {
   return {
     estimate,
     lower: Number.NEGATIVE_INFINITY,

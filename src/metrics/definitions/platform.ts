@@ -5,7 +5,7 @@
 
 import { scaleInterval } from "../../statistics/interval.ts";
 import { ACTIVITY } from "../../tables/tables.ts";
-import { formatDurationInterval, formatNumber, formatShare } from "../../text/format/format.ts";
+import { formatDurationInterval, formatNumberInterval, formatShare } from "../../text/format/format.ts";
 import { YEAR } from "../../text/units.ts";
 import type { ActivityColumn, RunAccumulator } from "../accumulators/run-accumulator.ts";
 import { estimateRatePerYear, type IntervalOptions, shareOfTime, shareOfTotal } from "./estimators.ts";
@@ -70,7 +70,7 @@ export const PLATFORM_METRICS = {
     unit: "h/year",
     label: "stranded instance-hours per year",
     description: "Total time that instances spend waiting for an eligible host.",
-    format: formatNumber,
+    format: formatNumberInterval,
     estimate: ({ accumulator: { model, activity }, ...options }) => {
       if (model.instances === 0) return undefined;
       // Estimate the time spent waiting for a host as a share of all instance time, which gives an upper
@@ -108,7 +108,7 @@ function counterRate(column: ActivityColumn, label?: string, detail?: "alone"): 
     description,
     label,
     detail,
-    format: formatNumber,
+    format: formatNumberInterval,
     estimate: ({ accumulator: { activity, model }, ...options }) => {
       const counts = activity[column].values();
       // A counter that did not exist in an older result format is stored as null, and is read as NaN.
@@ -137,7 +137,7 @@ function delayHours(
     unit: "h/year",
     label,
     description,
-    format: formatNumber,
+    format: formatNumberInterval,
     estimate: ({ accumulator: { model, activity }, ...options }) => {
       const count = model.plannedWork?.[of] ?? 0;
       if (count === 0) return undefined;

@@ -1,5 +1,5 @@
 /** Defines the metrics for how often and how long a placement rule is violated. */
-import { formatDurationInterval, formatNumber, formatShare } from "../../text/format/format.ts";
+import { formatDurationInterval, formatNumberInterval, formatShare } from "../../text/format/format.ts";
 import type { RuleAccumulator } from "../accumulators/rule-accumulator.ts";
 import { estimateRatePerYear, type IntervalOptions, shareOfTime, timePerEvent } from "./estimators.ts";
 import type { MetricCatalog } from "./metric.ts";
@@ -28,7 +28,7 @@ export const RULE_METRICS = {
     unit: "1/year",
     label: "violations per year",
     description: "Violations per year, including one caused by the initial placement.",
-    format: formatNumber,
+    format: formatNumberInterval,
     estimate: ({ accumulator, observed, ...options }) =>
       estimateRatePerYear(accumulator.violations.values(), observed, options),
   },

@@ -2,7 +2,11 @@
 
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
-import { formatAvailability, formatDurationInterval, formatNumber } from "../../text/format/format.ts";
+import {
+  formatAvailability,
+  formatDurationInterval,
+  formatNumberInterval,
+} from "../../text/format/format.ts";
 import { YEAR } from "../../text/units.ts";
 import type { NumberList } from "../accumulators/number-list.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
@@ -17,7 +21,7 @@ interface SetSource extends IntervalOptions {
  * The metrics of a set of identical services. The services share hosts and are correlated, so their values
  * are summed per replication to get independent observations.
  */
-export const SET_METRICS = {
+export const SERVICE_SET_METRICS = {
   mean_availability: {
     unit: "1",
     label: "mean availability",
@@ -36,7 +40,7 @@ export const SET_METRICS = {
     unit: "1/year",
     label: "mean outages per year",
     description: "Expected outages per year, averaged over the services.",
-    format: formatNumber,
+    format: formatNumberInterval,
     estimate: ({ accumulators, ...options }) => {
       const counts = sumsOf(accumulators.map(({ outageCounts }) => outageCounts));
       const outages = estimateRatePerYear(counts, accumulators[0].observed, options);

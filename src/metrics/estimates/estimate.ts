@@ -7,7 +7,7 @@ import { countNonZero } from "../../statistics/pilot.ts";
 import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import type { ModelSummary, RunAccumulator } from "../accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
-import { DOWNTIME_COST, ITEM_TOTALS } from "../definitions/cost.ts";
+import { COST_TOTAL_METRICS, DOWNTIME_COST_METRICS } from "../definitions/cost.ts";
 import { collectFamilyValues, estimateAll, normalizeInterval } from "../definitions/metric.ts";
 import { PLATFORM_METRICS } from "../definitions/platform.ts";
 import { RULE_METRICS } from "../definitions/rule.ts";
@@ -19,8 +19,11 @@ import { annualDowntimeEstimators } from "../definitions/service/periods.ts";
 import { DOWNTIME_SHARES } from "../definitions/service/shares.ts";
 import type { ServiceSource } from "../definitions/service/source.ts";
 import { slosWithVerdicts } from "../definitions/service/thresholds.ts";
-import { unavailabilitiesOf, unavailabilityByInfrastructure } from "../definitions/service/unavailability.ts";
-import { SET_METRICS } from "../definitions/service-set.ts";
+import {
+  unavailabilitiesOfRun,
+  unavailabilityByInfrastructure,
+} from "../definitions/service/unavailability.ts";
+import { SERVICE_SET_METRICS } from "../definitions/service-set.ts";
 import { causesOf } from "./causes.ts";
 import { cutSetsFor } from "./cut-sets.ts";
 import { importanceFor } from "./importance.ts";
@@ -28,11 +31,11 @@ import type { Estimates, ServiceEstimates, ServiceResult, SetResult } from "./re
 import { risksOf } from "./risks.ts";
 import { identicalServiceSets } from "./sets.ts";
 
-export function estimate(accumulator: RunAccumulator, confidence: number): Estimates {
+export function estimateRun(accumulator: RunAccumulator, confidence: number): Estimates {
   if (accumulator.replications === 0)
     return { services: [], sets: [], risks: [], causes: [], platform: {}, rules: [], cost: {} };
   const { model, uncertainty } = accumulator;
-  const services = unavailabilitiesOf(accumulator, confidence).map((unavailability, service) =>
+  const services = unavailabilitiesOfRun(accumulator, confidence).map((unavailability, service) =>
     attachRawData(
       accumulator.services[service],
       serviceResult(service, accumulator, unavailability, confidence),
@@ -135,7 +138,7 @@ function estimateSets(
 ): SetResult[] {
   return identicalServiceSets(accumulator.model.services).map(({ name, members }) => {
     const accumulators = members.map((member) => accumulator.services[member]);
-    const metrics = estimateAll(SET_METRICS, {
+    const metrics = estimateAll(SERVICE_SET_METRICS, {
       accumulators,
       confidence,
       uncertainty: accumulator.uncertainty,
@@ -148,7 +151,7 @@ function estimateCost(accumulator: RunAccumulator, confidence: number): Estimate
   const { cost } = accumulator.model;
   if (cost === undefined) return {};
   return {
-    ...estimateAll(ITEM_TOTALS, cost),
+    ...estimateAll(COST_TOTAL_METRICS, cost),
     cost_downtime_period: costOfDowntime(accumulator, confidence),
   };
 }
@@ -158,5 +161,5 @@ function costOfDowntime({ model, services, uncertainty }: RunAccumulator, confid
   const { downtime = [], period = 0 } = model.cost ?? {};
   const priced = downtime.filter(({ service }) => only === undefined || service === only);
   const source = { accumulators: services, downtime: priced, period, confidence, uncertainty };
-  return estimateAll(DOWNTIME_COST, source).cost_downtime_period;
+  return estimateAll(DOWNTIME_COST_METRICS, source).cost_downtime_period;
 }

@@ -25,14 +25,14 @@
 
 import { studentQuantile } from "../../statistics/distributions.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
-import { type PairSums, shareIntervalFromSums } from "../../statistics/pair-sums.ts";
+import { type ShareSums, shareIntervalFromSums } from "../../statistics/pair-sums.ts";
 import { meansOfHalves } from "../../statistics/uncertainty/parameter-samples.ts";
 import { normalizeRow } from "../../tables/row.ts";
 import type { RowOf } from "../../tables/table.ts";
 import { IMPORTANCE } from "../../tables/tables.ts";
 import type { Estimate } from "../../text/format/format.ts";
 import { YEAR } from "../../text/units.ts";
-import type { DowntimeSums, PartSums } from "../accumulators/importance-accumulator.ts";
+import type { ComponentImportanceSums, DowntimeSums } from "../accumulators/importance-accumulator.ts";
 import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
 
 /** The importance of one component for one service: a row of importance.arrow. */
@@ -109,7 +109,7 @@ export function downtimeSavedBy(row: Importance): Estimate {
   };
 }
 
-function criticalInDown(sums: PartSums, down: DowntimeSums): PairSums {
+function criticalInDown(sums: ComponentImportanceSums, down: DowntimeSums): ShareSums {
   return {
     count: down.count,
     part: sums.critical,
@@ -120,7 +120,7 @@ function criticalInDown(sums: PartSums, down: DowntimeSums): PairSums {
   };
 }
 
-function contributingInDown(sums: PartSums, down: DowntimeSums): PairSums {
+function contributingInDown(sums: ComponentImportanceSums, down: DowntimeSums): ShareSums {
   return {
     count: down.count,
     part: sums.contributing,
@@ -131,7 +131,7 @@ function contributingInDown(sums: PartSums, down: DowntimeSums): PairSums {
   };
 }
 
-function directInFailed(sums: PartSums): PairSums {
+function directInFailed(sums: ComponentImportanceSums): ShareSums {
   return {
     count: sums.failedCount,
     part: sums.direct,
@@ -173,7 +173,7 @@ function riskReduction(share: Interval): Interval {
  * failed.
  */
 function riskAchievement(
-  sums: PartSums & DowntimeSums,
+  sums: ComponentImportanceSums & DowntimeSums,
   time: number,
   replications: number,
   confidence: number,
@@ -216,7 +216,7 @@ function riskAchievement(
  * over replications, truncated at 0.
  */
 function savedPerYear(
-  { critical, criticalSquares }: PartSums,
+  { critical, criticalSquares }: ComponentImportanceSums,
   replications: number,
   observed: number,
   confidence: number,

@@ -1,7 +1,7 @@
 /** The structure of run.json for a run, a comparison and a batch, used to write and to read the file. */
 
 import { z } from "zod";
-import { BATCH_MEMBER_FOLDER } from "../../storage/folder/variant-folder.ts";
+import { BATCH_MEMBER_FOLDER_PATTERN } from "../../storage/folder/variant-folder.ts";
 import { currentProvenance, type Provenance } from "../../storage/provenance.ts";
 import type { WarningCode } from "../../warnings/catalog.ts";
 import type { Warning } from "../../warnings/warning.ts";
@@ -17,7 +17,7 @@ export function manifestHead(quorate: string): { readonly version: number } & Pr
   return { version: JSON_VERSION, ...currentProvenance(quorate) };
 }
 
-export const SCENARIO = z.object({
+export const MANIFEST_SCENARIO_SCHEMA = z.object({
   name: z.string(),
   title: z.string(),
   /** The name of the scenario variant that was run. Absent for the unmodified (baseline) scenario. */
@@ -71,7 +71,7 @@ const COST = z.object({
 
 const HARDWARE = z.object({ hosts: z.int(), cores: z.number(), memory_bytes: z.number() });
 
-export const WARNING: z.ZodType<Warning> = z.object({
+export const WARNING_SCHEMA: z.ZodType<Warning> = z.object({
   /** The code of the warning. Any string is accepted, because a later release may add codes. */
   code: z.custom<WarningCode>((code) => typeof code === "string"),
   parts: z.array(z.string()),
@@ -81,7 +81,7 @@ export const WARNING: z.ZodType<Warning> = z.object({
   designs: z.array(z.int()).optional(),
 });
 
-export const RUN = z.object({
+export const RUN_MANIFEST_SCHEMA = z.object({
   version: z.number(),
   quorate: z.string(),
   /** The version of the results folder's format. */
@@ -89,7 +89,7 @@ export const RUN = z.object({
   /** The version of the engine that made the results. */
   engine: z.int(),
   command: z.literal("run"),
-  scenario: SCENARIO,
+  scenario: MANIFEST_SCENARIO_SCHEMA,
   seed: z.string(),
   horizon_s: z.number().positive(),
   warm_up_s: z.number().nonnegative(),
@@ -189,7 +189,7 @@ export const RUN = z.object({
    */
   warnings: z.array(z.string()),
   /** All warnings, the most important first. */
-  diagnostics: z.array(WARNING),
+  diagnostics: z.array(WARNING_SCHEMA),
   /** The row count of each table by file name, in the order in which the tables were written. */
   tables: z.record(z.string(), z.int().nonnegative()),
   /** Run time and throughput. Only this field differs between identical runs. */
@@ -206,7 +206,7 @@ export const RUN = z.object({
   }),
 });
 
-export const COMPARISON = z.object({
+export const COMPARISON_MANIFEST_SCHEMA = z.object({
   quorate: z.string(),
   command: z.literal("compare"),
   variants: z.array(z.object({ name: z.string(), title: z.string(), folder: z.string() })),
@@ -214,7 +214,7 @@ export const COMPARISON = z.object({
   confidence: z.number().gt(0).lt(1),
 });
 
-export const BATCH = z.object({
+export const BATCH_MANIFEST_SCHEMA = z.object({
   version: z.number(),
   quorate: z.string(),
   format: z.int(),
@@ -222,8 +222,8 @@ export const BATCH = z.object({
   command: z.literal("batch"),
   /** The scenarios that have results, in the order in which they were run. */
   scenarios: z.array(
-    SCENARIO.extend({
-      folder: z.string().regex(BATCH_MEMBER_FOLDER),
+    MANIFEST_SCENARIO_SCHEMA.extend({
+      folder: z.string().regex(BATCH_MEMBER_FOLDER_PATTERN),
       seed: z.string(),
       horizon_s: z.number(),
       warm_up_s: z.number(),
@@ -239,6 +239,6 @@ export const BATCH = z.object({
   tables: z.record(z.string(), z.int().nonnegative()),
 });
 
-export type BatchManifest = z.infer<typeof BATCH>;
-export type RunManifest = z.infer<typeof RUN>;
-export type ComparisonManifest = z.infer<typeof COMPARISON>;
+export type BatchManifest = z.infer<typeof BATCH_MANIFEST_SCHEMA>;
+export type RunManifest = z.infer<typeof RUN_MANIFEST_SCHEMA>;
+export type ComparisonManifest = z.infer<typeof COMPARISON_MANIFEST_SCHEMA>;

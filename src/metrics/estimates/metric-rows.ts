@@ -4,13 +4,18 @@ import type { Cost } from "../../model/cost.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import type { RowOf } from "../../tables/table.ts";
 import type { METRICS } from "../../tables/tables.ts";
-import { COST_ITEMS, CURRENCY, DOWNTIME_COST, ITEM_TOTALS } from "../definitions/cost.ts";
+import {
+  COST_ITEM_FAMILIES,
+  COST_TOTAL_METRICS,
+  CURRENCY_PLACEHOLDER,
+  DOWNTIME_COST_METRICS,
+} from "../definitions/cost.ts";
 import type { FamilyValue, MetricCatalog } from "../definitions/metric.ts";
 import { PLATFORM_METRICS } from "../definitions/platform.ts";
 import { RULE_METRICS } from "../definitions/rule.ts";
 import { SERVICE_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
 import { DOWNTIME_SHARES } from "../definitions/service/shares.ts";
-import { SET_METRICS } from "../definitions/service-set.ts";
+import { SERVICE_SET_METRICS } from "../definitions/service-set.ts";
 import type { Estimates, ServiceEstimates, ServiceResult } from "./result.ts";
 
 /** A row of metrics.arrow. Missing numbers are non-finite here, and null in the file and in JSON. */
@@ -35,7 +40,7 @@ export function metricRows(
     variant,
     subject,
     metric,
-    unit: unit === CURRENCY && cost !== undefined ? cost.currency : unit,
+    unit: unit === CURRENCY_PLACEHOLDER && cost !== undefined ? cost.currency : unit,
     estimate: value.estimate,
     lower: value.lower,
     upper: value.upper,
@@ -69,17 +74,22 @@ export function metricRows(
         familyRows(name, family, unit, families[family as keyof typeof families]),
       ),
     ]),
-    ...sets.flatMap(({ name, metrics }) => rows(name, SET_METRICS, metrics)),
+    ...sets.flatMap(({ name, metrics }) => rows(name, SERVICE_SET_METRICS, metrics)),
     ...rows(variant, PLATFORM_METRICS, platform),
     ...rules.flatMap(({ name, metrics }) => rows(variant, RULE_METRICS, metrics, `/${name}`)),
     ...(cost === undefined
       ? []
-      : familyRows(variant, "cost_period", CURRENCY, COST_ITEMS.cost_period.estimate(cost))),
-    ...rows(variant, ITEM_TOTALS, costs),
+      : familyRows(
+          variant,
+          "cost_period",
+          CURRENCY_PLACEHOLDER,
+          COST_ITEM_FAMILIES.cost_period.estimate(cost),
+        )),
+    ...rows(variant, COST_TOTAL_METRICS, costs),
     ...services.flatMap(({ name, costOfDowntime }) =>
-      rows(name, DOWNTIME_COST, { cost_downtime_period: costOfDowntime }),
+      rows(name, DOWNTIME_COST_METRICS, { cost_downtime_period: costOfDowntime }),
     ),
-    ...rows(variant, DOWNTIME_COST, costs),
+    ...rows(variant, DOWNTIME_COST_METRICS, costs),
   ];
 }
 

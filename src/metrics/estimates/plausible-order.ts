@@ -4,7 +4,7 @@
  */
 
 import {
-  type DowntimeResponse,
+  type DowntimeFormula,
   type DowntimeTerm,
   type ErrorSampler,
   proportionsOf,
@@ -40,10 +40,10 @@ interface NumberedDesign {
  * Estimates the probability that one design has less downtime than another, given the uncertainty of their
  * assumed values.
  */
-export class PlausibleOrder {
+export class DesignRankingTest {
   readonly #errorsOf: ErrorSampler;
   readonly #numberOf = new Map<string, number>();
-  readonly #designs = new Map<DowntimeResponse["dependences"], NumberedDesign>();
+  readonly #designs = new Map<DowntimeFormula["dependences"], NumberedDesign>();
   #assumptions = 0;
 
   constructor(errorsOf: ErrorSampler) {
@@ -54,7 +54,7 @@ export class PlausibleOrder {
    * Returns the probability that `better` has less downtime than `worse`, or NaN if neither design's downtime
    * depends on an assumed value.
    */
-  chance(better: DowntimeResponse, worse: DowntimeResponse): number {
+  chance(better: DowntimeFormula, worse: DowntimeFormula): number {
     const both = [better, worse];
     if (both.every(({ terms }) => terms.every(({ factors }) => factors.length === 0))) return Number.NaN;
     const groups = both.map((response) => this.#byAssumptions(response));
@@ -71,7 +71,7 @@ export class PlausibleOrder {
     return less.filter((downtime, i) => downtime < more[i]).length / less.length;
   }
 
-  #byAssumptions(response: DowntimeResponse): Map<string, DowntimeTerm[]> {
+  #byAssumptions(response: DowntimeFormula): Map<string, DowntimeTerm[]> {
     const { numbers } = this.#numbered(response);
     const keys = response.dependences.map((each) =>
       proportionsOf(each)
@@ -92,7 +92,7 @@ export class PlausibleOrder {
    * Returns the design with its assumptions renumbered, so that shared assumptions have the same ID in all
    * designs. Two designs share an assumption if it governs a setting with the same path in both.
    */
-  #numbered({ settings, dependences }: DowntimeResponse): NumberedDesign {
+  #numbered({ settings, dependences }: DowntimeFormula): NumberedDesign {
     const known = this.#designs.get(dependences);
     if (known !== undefined) return known;
     const shared = new Map<number, number>();

@@ -3,28 +3,28 @@ import { z } from "zod";
 import { manifestFromFormat1 } from "../../compat/storage/format-1-manifest.ts";
 import { verifiedPath } from "../../storage/folder/checksums.ts";
 import { runSubfolders } from "../../storage/folder/runs.ts";
-import { PROVENANCE, readableProvenance } from "../../storage/provenance.ts";
+import { PROVENANCE_SCHEMA, readableProvenance } from "../../storage/provenance.ts";
 import { readJson } from "../../storage/read-json.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { RUN_FILE } from "../../storage/run-folder.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
 import {
-  BATCH,
+  BATCH_MANIFEST_SCHEMA,
   type BatchManifest,
-  COMPARISON,
+  COMPARISON_MANIFEST_SCHEMA,
   type ComparisonManifest,
   JSON_VERSION,
-  RUN,
+  RUN_MANIFEST_SCHEMA,
   type RunManifest,
 } from "./manifest.ts";
 
 /** The fields of run.json that are read first, because they determine the schema of the rest. */
-const KIND = PROVENANCE.extend({ version: z.number(), command: z.string().max(20) });
+const KIND = PROVENANCE_SCHEMA.extend({ version: z.number(), command: z.string().max(20) });
 
 /** The run.json of a run from any release. Releases before 0.3.0 stored warnings only as strings. */
-const STORED_RUN = RUN.extend({ diagnostics: RUN.shape.diagnostics.optional() }).transform(
-  (run): RunManifest => ({ ...run, diagnostics: run.diagnostics ?? diagnosticsFromStrings(run) }),
-);
+const STORED_RUN = RUN_MANIFEST_SCHEMA.extend({
+  diagnostics: RUN_MANIFEST_SCHEMA.shape.diagnostics.optional(),
+}).transform((run): RunManifest => ({ ...run, diagnostics: run.diagnostics ?? diagnosticsFromStrings(run) }));
 
 /**
  * The contents of a results folder: a run, a comparison, a batch, or several runs in subfolders without a
@@ -64,9 +64,9 @@ export function readManifest(folder: string): Manifest {
         ),
       };
     case "compare":
-      return { kind: "comparison", comparison: readJson(file, COMPARISON) };
+      return { kind: "comparison", comparison: readJson(file, COMPARISON_MANIFEST_SCHEMA) };
     case "batch": {
-      const batch = readJson(file, BATCH);
+      const batch = readJson(file, BATCH_MANIFEST_SCHEMA);
       return { kind: "batch", batch, folders: batch.scenarios.map((scenario) => scenario.folder) };
     }
     default:

@@ -4,15 +4,15 @@
  */
 
 import type { Interval } from "../../statistics/interval.ts";
-import type { DOWNTIME_COST, ITEM_TOTALS } from "../definitions/cost.ts";
+import type { COST_TOTAL_METRICS, DOWNTIME_COST_METRICS } from "../definitions/cost.ts";
 import type { FamilyValuesOf, ValuesOf } from "../definitions/metric.ts";
 import type { PLATFORM_METRICS } from "../definitions/platform.ts";
 import type { RULE_METRICS } from "../definitions/rule.ts";
 import type { SERVICE_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
 import type { Objective } from "../definitions/service/objective.ts";
 import type { DOWNTIME_SHARES } from "../definitions/service/shares.ts";
-import type { Threshold } from "../definitions/service/thresholds.ts";
-import type { SET_METRICS } from "../definitions/service-set.ts";
+import type { SloWithVerdict } from "../definitions/service/thresholds.ts";
+import type { SERVICE_SET_METRICS } from "../definitions/service-set.ts";
 import type { ServiceCause } from "./causes.ts";
 import type { CutSet } from "./cut-sets.ts";
 import type { Importance } from "./importance.ts";
@@ -45,7 +45,7 @@ export interface Estimates {
   /** The violations of each placement rule. */
   readonly rules: readonly RuleResult[];
   /** The cost metrics. Empty if the scenario specifies no costs. */
-  readonly cost: Partial<ValuesOf<typeof ITEM_TOTALS & typeof DOWNTIME_COST>>;
+  readonly cost: Partial<ValuesOf<typeof COST_TOTAL_METRICS & typeof DOWNTIME_COST_METRICS>>;
 }
 
 /**
@@ -59,7 +59,7 @@ export interface ServiceEstimates {
   /** The long-run availability SLO and its verdict. Undefined if the service has no such SLO. */
   readonly objective: Objective | undefined;
   /** All SLOs of the service, of every kind, with their verdicts. */
-  readonly thresholds: readonly Threshold[];
+  readonly thresholds: readonly SloWithVerdict[];
   /** The estimates, named as in metrics.arrow. */
   readonly metrics: ValuesOf<typeof SERVICE_METRICS>;
   /**
@@ -95,7 +95,7 @@ export interface SetResult {
   readonly name: string;
   readonly services: readonly ServiceResult[];
   /** The metrics averaged over `services`. */
-  readonly metrics: ValuesOf<typeof SET_METRICS>;
+  readonly metrics: ValuesOf<typeof SERVICE_SET_METRICS>;
 }
 
 export interface RuleResult {

@@ -6,7 +6,7 @@ import { causeDisplayName } from "../../text/format/cause-name.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { YEAR } from "../../text/units.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
-import { roundUpToTwoDigits, type UnseenFigures } from "../../warnings/wording/precision-catalog.ts";
+import { roundUpToTwoDigits, type UnseenFailureFigures } from "../../warnings/wording/precision-catalog.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
 import {
   isWidenedForUnseen,
@@ -23,7 +23,7 @@ import type { ServiceEstimates } from "./result.ts";
 const OTHER_CAUSE_SHARE = 0.1;
 
 /** The most harmful unseen failure of a service. */
-export interface UnseenFinding extends Omit<UnseenFigures, "method" | "designs"> {
+export interface UnseenFinding extends Omit<UnseenFailureFigures, "method" | "designs"> {
   readonly service: string;
 }
 
@@ -60,7 +60,7 @@ export function unseenFinding(
 /** Returns one warning for each cause, with the figures of the service that it could harm the most. */
 export function unseenWarnings(
   findings: readonly UnseenFinding[],
-  { method, designs }: Pick<UnseenFigures, "method" | "designs">,
+  { method, designs }: Pick<UnseenFailureFigures, "method" | "designs">,
 ): Warning[] {
   const sorted = findings.toSorted((a, b) => b.downtime_per_year_s - a.downtime_per_year_s);
   return grouped(sorted, ({ cause }) => cause).map(([, group]) => {

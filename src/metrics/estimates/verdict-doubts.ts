@@ -1,7 +1,7 @@
 /** Detects reasons to doubt the verdict on an SLO, such as its dependence on assumed values. */
 
 import { YEAR } from "../../text/units.ts";
-import { overallVerdict, type Threshold } from "../definitions/service/thresholds.ts";
+import { overallVerdict, type SloWithVerdict } from "../definitions/service/thresholds.ts";
 import type { ServiceEstimates } from "./result.ts";
 
 /**
@@ -10,7 +10,7 @@ import type { ServiceEstimates } from "./result.ts";
  */
 export function isSloWithinPlausibleRange(
   { metrics }: ServiceEstimates,
-  { measure, limit, reached, budget }: Threshold,
+  { measure, limit, reached, budget }: SloWithVerdict,
 ): boolean {
   const range = metrics.availability_plausible;
   if (measure !== "downtime" || reached === undefined || range === undefined) return false;
@@ -36,7 +36,7 @@ const CLOSE_RATIO = 5;
  * Returns whether an SLO's target lies within the plausible range and its error budget is within a factor of
  * `CLOSE_RATIO` of the estimated downtime.
  */
-export function isSloCloseCall(service: ServiceEstimates, slo: Threshold): boolean {
+export function isSloCloseCall(service: ServiceEstimates, slo: SloWithVerdict): boolean {
   const used = (1 - (slo.reached?.estimate ?? 1)) / slo.limit;
   return isSloWithinPlausibleRange(service, slo) && used >= 1 / CLOSE_RATIO && used <= CLOSE_RATIO;
 }
@@ -45,7 +45,7 @@ export function isSloCloseCall(service: ServiceEstimates, slo: Threshold): boole
  * Returns whether an SLO is met or missed so narrowly that errors in the assumed values could reverse the
  * verdict.
  */
-export function isVerdictReversible(service: ServiceEstimates, slo: Threshold): boolean {
+export function isVerdictReversible(service: ServiceEstimates, slo: SloWithVerdict): boolean {
   return slo.verdict !== "undecided" && isSloCloseCall(service, slo);
 }
 
@@ -61,7 +61,7 @@ export function hasReversibleVerdict(service: ServiceEstimates): boolean {
 /** Returns whether an SLO holds on average, but most years have a breach. */
 export function isOftenBreached(
   { metrics, observed }: ServiceEstimates,
-  { verdict, measure }: Threshold,
+  { verdict, measure }: SloWithVerdict,
 ): boolean {
   return (
     verdict === "met" &&

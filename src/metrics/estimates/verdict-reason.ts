@@ -1,11 +1,11 @@
 /** Explains why an SLO got its verdict. Every output format takes its explanation from here. */
 
-import { isQualified } from "../../statistics/qualifiers.ts";
+import { hasQualifier } from "../../statistics/qualifiers.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { isWidenedForLastingEffects } from "../definitions/service/lasting-margins.ts";
 import { REPLICATIONS_TO_DECIDE_MIN } from "../definitions/service/objective.ts";
 import { isFromUnforcedYears } from "../definitions/service/pooling.ts";
-import type { Threshold } from "../definitions/service/thresholds.ts";
+import type { SloWithVerdict } from "../definitions/service/thresholds.ts";
 import type { ServiceEstimates } from "./result.ts";
 
 /**
@@ -23,7 +23,7 @@ export interface VerdictReason {
   readonly clause: string;
 }
 
-export function verdictReason(service: ServiceEstimates, threshold: Threshold): VerdictReason {
+export function verdictReason(service: ServiceEstimates, threshold: SloWithVerdict): VerdictReason {
   const { verdict, reached, measure, budget } = threshold;
   const interval = "confidence interval";
   const [good, bad] = measure === "degraded" ? ["at or below", "above"] : ["at or above", "below"];
@@ -40,7 +40,7 @@ export function verdictReason(service: ServiceEstimates, threshold: Threshold): 
     return { label: "too little data", clause: "the run has too little data on single years or windows" };
   if (
     threshold.recovery !== undefined &&
-    isQualified(reached, "rule of three") &&
+    hasQualifier(reached, "rule of three") &&
     !isWidenedForLastingEffects(reached)
   ) {
     const needed = (BOUND_MARGIN * observations * Math.log(reached.lower)) / Math.log(1 - threshold.limit);
@@ -52,7 +52,7 @@ export function verdictReason(service: ServiceEstimates, threshold: Threshold): 
     const clause = `the ${interval} allows for the harm of a rare failure that the run may have missed`;
     return { label: "too few replications", clause };
   }
-  if (hasParameterUncertainty(service)) {
+  if (isParameterUncertaintyDominant(service)) {
     const clause = `the ${interval} includes the target, mostly owing to parameter uncertainty`;
     return { label: "uncertain parameters", clause };
   }
@@ -77,8 +77,8 @@ function adviceFor(needed: number | undefined): string {
  * that value meets the SLO. The distance of the confidence bound from that value is then inversely
  * proportional to the number of replications.
  */
-function neededForBound({ reached, limit }: Threshold): number | undefined {
-  if (reached === undefined || !(reached.estimate === 1 || isQualified(reached, "unvarying")))
+function neededForBound({ reached, limit }: SloWithVerdict): number | undefined {
+  if (reached === undefined || !(reached.estimate === 1 || hasQualifier(reached, "unvarying")))
     return undefined;
   const slack = limit - (1 - reached.estimate);
   const needed = (BOUND_MARGIN * reached.observations * (reached.estimate - reached.lower)) / slack;
@@ -104,7 +104,7 @@ const WIDTH_RATIO_BY_CHANCE = 4;
  * Returns whether the uncertain parameters make the confidence interval of a service's downtime much wider
  * than sampling error alone would.
  */
-export function hasParameterUncertainty({ metrics, each }: ServiceEstimates): boolean {
+export function isParameterUncertaintyDominant({ metrics, each }: ServiceEstimates): boolean {
   const { downtime_per_year: total, downtime_per_year_luck: sampling } = metrics;
   return (
     sampling !== undefined &&

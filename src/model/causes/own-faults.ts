@@ -1,7 +1,7 @@
 /** Separates the faults and bad releases of a service itself from everything that its platform causes. */
 import { fixed, isNever } from "../../kernel/distributions.ts";
 import type { Model } from "../model.ts";
-import { SourceNumbers } from "../source-numbers.ts";
+import { FailureSourceNumbers } from "../source-numbers.ts";
 
 const NEVER = fixed(Number.POSITIVE_INFINITY);
 
@@ -52,10 +52,10 @@ export function withoutOwnFaults(model: Model, names: readonly string[]): Model 
   };
 }
 
-/** Returns the numbers (see `SourceNumbers`) of the named services' software faults and bad releases. */
+/** Returns the numbers (see `FailureSourceNumbers`) of the named services' software faults and bad releases. */
 export function serviceFaultSources(model: Model, names: readonly string[]): Set<number> {
   const isOwn = ownProcessTest(model, names);
-  const { firstBadChange } = new SourceNumbers(model);
+  const { firstBadChange } = new FailureSourceNumbers(model);
   const releases = model.badChanges.flatMap(({ processes }, i) =>
     processes.every(isOwn) ? firstBadChange + i : [],
   );

@@ -30,7 +30,7 @@ interface SoftwareFault {
 }
 
 /** Returns a function that finds the software exposure of the service with a given index. */
-export function softwareExposures(model: Model): (service: number) => SoftwareExposure {
+export function softwareExposureFinder(model: Model): (service: number) => SoftwareExposure {
   const parts = new Parts(model);
   const faults = faultsByPart(model, parts);
   const keyOf = ({ name, description }: SoftwareFault): string => `${name}|${description}`;

@@ -5,7 +5,7 @@
 
 import { fixed } from "../../kernel/distributions.ts";
 import type { CommonCause } from "../common-causes.ts";
-import { stuckChance } from "../instances.ts";
+import { stuckStartChance } from "../instances.ts";
 import type { Model } from "../model.ts";
 import { namedVotersOf } from "../sites.ts";
 import { InjectionBuilder } from "./injection-builder.ts";
@@ -52,7 +52,7 @@ export function contingencyModel(
   { at, apart, duration }: ContingencyTimes,
   size: number,
 ): { model: Model; candidates: readonly Candidate[] } {
-  const quiet = withoutOtherFailures(model);
+  const quiet = withoutFailuresOrChanges(model);
   // Disable manual quorum rebuilds, because the analysis measures the impact of a loss without human help.
   const quorums = model.quorums.map((quorum) => ({ ...quorum, patience: fixed(NEVER) }));
   const builder = new InjectionBuilder({ ...quiet, script: [] }, "contingency");
@@ -95,7 +95,7 @@ export function contingencyModel(
  * or traces. A failover that could fail at random instead always succeeds, or always fails if `failoversFail`
  * is set.
  */
-export function withoutOtherFailures(model: Model, failoversFail = false): Model {
+export function withoutFailuresOrChanges(model: Model, failoversFail = false): Model {
   const rounded = failoversFail ? Math.ceil : Math.floor;
   const quiet = withoutRandomFaults(model);
   return {
@@ -137,7 +137,7 @@ export interface FailedStartChances {
 export function failedStartChances({ groups, processes }: Model): FailedStartChances {
   const highest = (chances: readonly number[]): number => chances.reduce((a, b) => Math.max(a, b), 0);
   const ofGuests = (afterTimeout: boolean): number[] =>
-    groups.map(({ startFailures }) => stuckChance(startFailures.filter(isRandom), afterTimeout));
+    groups.map(({ startFailures }) => stuckStartChance(startFailures.filter(isRandom), afterTimeout));
   const ofOthers = processes.flatMap(({ atStart }) => (atStart && isRandom(atStart) ? atStart.chance : []));
   return { restart: highest(ofGuests(false)), coldStart: highest([...ofGuests(true), ...ofOthers]) };
 }

@@ -4,7 +4,7 @@ import type { FailureProcess } from "../failures.ts";
 import type { Model } from "../model.ts";
 import type { Part } from "../services.ts";
 import { enclosingSite, SITE_LINK } from "../sites.ts";
-import { domainsInUse, withoutOtherFailures } from "./contingency.ts";
+import { domainsInUse, withoutFailuresOrChanges } from "./contingency.ts";
 import type { DisasterKind } from "./disaster-cases.ts";
 import { InjectionBuilder } from "./injection-builder.ts";
 
@@ -142,7 +142,7 @@ export function disasterModel(
   disasters: readonly Disaster[],
   failoversFail: boolean,
 ): DisasterModel {
-  const quiet = withoutOtherFailures(model, failoversFail);
+  const quiet = withoutFailuresOrChanges(model, failoversFail);
   const processes = quiet.processes.map(
     ({ atStart, ...process }): FailureProcess => ({ ...process, ...(atStart?.chance === 1 && { atStart }) }),
   );

@@ -2,15 +2,15 @@
  * Describes a model's built-in failure rates and repair times that have a plausible range, and what each one
  * governs. The engine does not read this data, which is used to trace outages back to assumptions.
  */
-import type { Dependence, RangedValue } from "../../statistics/uncertainty/plausible-range.ts";
+import type { AssumedSetting, SettingDependence } from "../../statistics/uncertainty/plausible-range.ts";
 import type { ScaledTime } from "../../statistics/uncertainty/race.ts";
 
 /**
  * Describes how outages depend on assumptions. A `Scaling` is an index into `dependences`, or -1 for none.
  */
 export interface Assumptions {
-  readonly settings: readonly RangedValue[];
-  readonly dependences: readonly Dependence[];
+  readonly settings: readonly AssumedSetting[];
+  readonly dependences: readonly SettingDependence[];
   readonly failures: readonly FailureScalings[];
   readonly cascades: readonly CascadeScalings[];
   /** The component number (see `Parts`) of the first instance. */
@@ -25,7 +25,7 @@ export interface Assumptions {
   readonly firstQuorum: number;
   /** For each quorum, how its restore time depends on the assumed values. */
   readonly restores: readonly Scaling[];
-  readonly withData: readonly DataScalings[];
+  readonly withData: readonly ServiceDataScalings[];
 }
 
 /** A manual recovery that a model assumes by default, and that one scenario key turns off. */
@@ -46,7 +46,7 @@ export interface AssumedRecovery {
 }
 
 /** For a service with data, how its wait for responders depends on the assumed values. */
-export interface DataScalings {
+export interface ServiceDataScalings {
   /** The component number of the service. */
   readonly part: number;
   readonly response: Scaling;

@@ -4,7 +4,7 @@
  */
 import { StateArrays } from "../../kernel/arrays.ts";
 import { Streams } from "../../kernel/streams.ts";
-import { shuffled } from "../../statistics/sensitivity/latin-hypercube.ts";
+import { shuffledIndexes } from "../../statistics/sensitivity/latin-hypercube.ts";
 import { PARAMETER_SAMPLES } from "../../statistics/uncertainty/parameter-samples.ts";
 import { ParameterUncertainty } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 
@@ -61,7 +61,7 @@ export function quantileLevelsOf(seed: string, name: string): Float64Array {
   const streams = new Streams(new StateArrays(), [`unknown|${name}`]);
   streams.reseed(seed, 0);
   return Float64Array.from(
-    shuffled(PARAMETER_SAMPLES, () => streams.uniform(0)),
+    shuffledIndexes(PARAMETER_SAMPLES, () => streams.uniform(0)),
     (stratum) => MIN_QUANTILE_LEVEL + stratum / PARAMETER_SAMPLES,
   );
 }

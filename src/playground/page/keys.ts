@@ -26,7 +26,7 @@ const KEYS: Readonly<Record<string, () => void>> = {
 };
 
 /** Runs the shortcut for a key press, unless the focused element uses that key itself. */
-export function onKey(event: KeyboardEvent): void {
+export function handleShortcutKey(event: KeyboardEvent): void {
   const { key, ctrlKey, metaKey, altKey, defaultPrevented } = event;
   const takers = [
     "dialog, select, textarea, input[type=text]",

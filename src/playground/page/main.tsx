@@ -4,7 +4,7 @@
  */
 import { effect } from "@preact/signals";
 import { render } from "preact";
-import { onKey } from "./keys.ts";
+import { handleShortcutKey } from "./keys.ts";
 import { clock, session } from "./state/session.ts";
 import { Page } from "./views/page.tsx";
 
@@ -20,7 +20,7 @@ const stopWaiting = effect(() => {
   queueMicrotask(() => {
     root.replaceChildren();
     render(<Page />, root);
-    addEventListener("keydown", onKey);
+    addEventListener("keydown", handleShortcutKey);
   });
 });
 

@@ -1,8 +1,8 @@
 /** Draws chart axes: grid lines, tick labels and the axis title. All positions are in pixels. */
 import type { ScaleContinuousNumeric } from "d3-scale";
 import { widthOf } from "../svg/text.ts";
-import { type Canvas, horizontal, SMALL, vertical } from "./drawing.ts";
-import { drawCentered, drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
+import { type Canvas, horizontalLine, SMALL_FONT, verticalLine } from "./drawing.ts";
+import { drawCenteredLabel, drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
 
 /** A mapping from data values to pixel positions. */
 export type AxisScale = ScaleContinuousNumeric<number, number>;
@@ -27,9 +27,12 @@ export function drawXAxis(axis: XAxis, top: number, bottom: number, { width, isN
   const left = isNarrow ? 0 : scale.range()[0];
   const ticks = fittingTicks(axis);
   return [
-    ...ticks.map((value) => vertical(scale(value), top, bottom, GRID)),
+    ...ticks.map((value) => verticalLine(scale(value), top, bottom, GRID)),
     ...ticks.map((value) =>
-      drawCentered({ ...SECONDARY_TEXT_STYLE, text: format(value), x: scale(value), y: bottom + 13 }, width),
+      drawCenteredLabel(
+        { ...SECONDARY_TEXT_STYLE, text: format(value), x: scale(value), y: bottom + 13 },
+        width,
+      ),
     ),
     drawLabel({ ...SECONDARY_TEXT_STYLE, text: label, x: left, y: bottom + 34, maxWidth: width - left }),
   ];
@@ -45,13 +48,13 @@ const Y_LABEL_GAP = 8;
 
 /** Returns the width that the tick labels of a y axis need, in pixels. */
 export function yAxisWidth({ ticks, format }: YAxis): number {
-  return Math.ceil(Math.max(...ticks.map((value) => widthOf(format(value), SMALL)))) + Y_LABEL_GAP;
+  return Math.ceil(Math.max(...ticks.map((value) => widthOf(format(value), SMALL_FONT)))) + Y_LABEL_GAP;
 }
 
 /** Draws horizontal grid lines from `left` to `right`, with the tick labels to their left. */
 export function drawYAxis({ scale, ticks, format }: YAxis, left: number, right: number): string[] {
   return ticks.flatMap((value) => [
-    horizontal(left, right, scale(value), GRID),
+    horizontalLine(left, right, scale(value), GRID),
     drawLabel({
       ...SECONDARY_TEXT_STYLE,
       text: format(value),
@@ -68,7 +71,7 @@ const LABEL_GAP = 20;
 
 /** Returns as many ticks as fit without their labels overlapping. */
 function fittingTicks({ scale, ticks, format }: XAxis): readonly number[] {
-  const halfWidth = (value: number) => widthOf(format(value), SMALL) / 2;
+  const halfWidth = (value: number) => widthOf(format(value), SMALL_FONT) / 2;
   const isClear = (value: number, i: number, values: readonly number[]) =>
     i === 0 || scale(value) - halfWidth(value) - LABEL_GAP >= scale(values[i - 1]) + halfWidth(values[i - 1]);
   let count = TICKS_MAX;

@@ -1,19 +1,19 @@
 /** A scatter plot of downtime against cost, with a line through the steps of a plan. */
 import { scaleLinear } from "d3-scale";
-import { element, escaped, rounded } from "../svg/xml.ts";
+import { element, escapeXml, formatSvgNumber } from "../svg/xml.ts";
 import { AXIS_HEIGHT, drawXAxis, drawYAxis, type XAxis, yAxisWidth } from "./axis.ts";
 import type { ChartText } from "./chart.ts";
 import {
   type Canvas,
-  REFERENCE_LINE_STYLE as DASHED,
   type Drawing,
   drawChart,
-  HEADING,
-  horizontal,
-  vertical,
+  HEADING_FONT,
+  horizontalLine,
+  REFERENCE_LINE_STYLE,
+  verticalLine,
 } from "./drawing.ts";
 import { drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
-import { durationTicks, formatTime } from "./ticks.ts";
+import { durationTicks, formatDurationTick } from "./ticks.ts";
 
 export interface CostPoint {
   /** The short text beside the point, such as its number in the plan. */
@@ -57,7 +57,7 @@ const LIMIT_RATIO_MAX = 10;
 const CLEARANCE = 26;
 
 /** The space reserved for a point's mark if the mark is a name, in pixels. */
-const REFERENCE_LINE_STYLE = { width: 90, height: 15 };
+const NAME_MARK_SIZE = { width: 90, height: 15 };
 
 /**
  * Draws the scatter plot of downtime against cost, or returns undefined if there are fewer than two points.
@@ -79,7 +79,7 @@ function drawOn(
   const [least, most] = [(hasNames ? 0.8 : 1) * Math.min(...downtimes), Math.max(...downtimes)];
   const margin = 0.08 * (most - least) || 1;
   const y = scaleLinear([Math.max(0, least - margin), most + margin], [bottom, PLOT.top]);
-  const yAxis = { scale: y, ticks: durationTicks(y, 5), format: formatTime };
+  const yAxis = { scale: y, ticks: durationTicks(y, 5), format: formatDurationTick };
   const left = yAxisWidth(yAxis);
   const costs = points.map(({ cost }) => cost);
   const x = scaleLinear(
@@ -108,16 +108,16 @@ function drawOn(
   const downward = hasNames ? [...places.keys()].sort((a, b) => rows[a] - rows[b]) : [];
   for (const [n, i] of downward.entries())
     for (const above of downward.slice(0, n))
-      if (Math.abs(places[above][0] - places[i][0]) < REFERENCE_LINE_STYLE.width)
-        rows[i] = Math.max(rows[i], rows[above] + REFERENCE_LINE_STYLE.height);
-  const path = places.filter((_, i) => points[i].isOnPath).map((place) => place.map(rounded).join());
+      if (Math.abs(places[above][0] - places[i][0]) < NAME_MARK_SIZE.width)
+        rows[i] = Math.max(rows[i], rows[above] + NAME_MARK_SIZE.height);
+  const path = places.filter((_, i) => points[i].isOnPath).map((place) => place.map(formatSvgNumber).join());
   return {
     height: bottom + AXIS_HEIGHT,
     marks: [
       drawLabel({ ...SECONDARY_TEXT_STYLE, text: "downtime per year", x: 0, y: 9 }),
       ...drawYAxis(yAxis, left, canvas.width),
       ...drawXAxis({ scale: x, ticks, format, label }, PLOT.top, bottom, canvas),
-      hasLine ? horizontal(left, canvas.width, y(limit.at), DASHED) : "",
+      hasLine ? horizontalLine(left, canvas.width, y(limit.at), REFERENCE_LINE_STYLE) : "",
       limit
         ? drawLabel({
             ...SECONDARY_TEXT_STYLE,
@@ -146,8 +146,8 @@ function drawPoint(
   const stroke = isOnPath ? "var(--accent)" : "var(--quiet)";
   const dot = { cx, cy, r: 5, stroke, "stroke-width": 2, fill: isOnPath ? stroke : "var(--paper)" };
   return [
-    range === undefined ? "" : vertical(cx, y(range[0]), y(range[1]), { stroke }),
-    element("circle", dot, [element("title", {}, [escaped(label)])]),
-    drawLabel({ text: mark, x: cx + 8, y: row, font: HEADING }),
+    range === undefined ? "" : verticalLine(cx, y(range[0]), y(range[1]), { stroke }),
+    element("circle", dot, [element("title", {}, [escapeXml(label)])]),
+    drawLabel({ text: mark, x: cx + 8, y: row, font: HEADING_FONT }),
   ];
 }

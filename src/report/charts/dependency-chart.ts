@@ -4,7 +4,7 @@
  */
 import { element } from "../svg/xml.ts";
 import type { ChartText } from "./chart.ts";
-import { type Canvas, type Drawing, drawChart, HEADING, TEXT } from "./drawing.ts";
+import { type Canvas, type Drawing, drawChart, HEADING_FONT, TEXT_FONT } from "./drawing.ts";
 import { drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
 import { SERIES_COLORS } from "./theme.ts";
 
@@ -60,7 +60,7 @@ function drawOn({ width, isNarrow }: Canvas, heading: string, rows: readonly Dep
       text: label,
       x: left,
       y: y(row),
-      font: isEntry ? HEADING : TEXT,
+      font: isEntry ? HEADING_FONT : TEXT_FONT,
       maxWidth: right - VALUE_WIDTH - left,
     }),
     drawLabel({ text: value, x: right, y: y(row), anchor: "end" }),

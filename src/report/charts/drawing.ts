@@ -1,6 +1,6 @@
 /** Renders a chart as SVG twice, for wide pages and for narrow ones. All sizes are in pixels. */
 import type { Font } from "../svg/text.ts";
-import { element, escaped } from "../svg/xml.ts";
+import { element, escapeXml } from "../svg/xml.ts";
 import type { ChartText } from "./chart.ts";
 
 export interface Canvas {
@@ -19,9 +19,9 @@ const WIDE: Canvas = { width: 720, isNarrow: false };
 const NARROW: Canvas = { width: 328, isNarrow: true };
 
 /** The font of ordinary chart text. Its size is the same on wide and narrow screens, to stay legible. */
-export const TEXT: Font = { size: 13 };
-export const HEADING: Font = { size: 13, isBold: true };
-export const SMALL: Font = { size: 12 };
+export const TEXT_FONT: Font = { size: 13 };
+export const HEADING_FONT: Font = { size: 13, isBold: true };
+export const SMALL_FONT: Font = { size: 12 };
 
 /** Returns the HTML of a chart with its wide and narrow drawings. Throws if the chart's id is invalid. */
 export function drawChart(text: ChartText, draw: (canvas: Canvas) => Drawing): string {
@@ -45,8 +45,8 @@ function toSvg({ id, title, description }: ChartText, canvas: Canvas, { height, 
     height,
   };
   return element("svg", attributes, [
-    element("title", { id: names.title }, [escaped(title)]),
-    element("desc", { id: names.description }, [escaped(description)]),
+    element("title", { id: names.title }, [escapeXml(title)]),
+    element("desc", { id: names.description }, [escapeXml(description)]),
     ...marks,
   ]);
 }
@@ -58,11 +58,11 @@ export type Stroke = Readonly<Record<`stroke${string}`, string | number | undefi
 export const REFERENCE_LINE_STYLE: Stroke = { stroke: "var(--ink)", "stroke-dasharray": "4 3" };
 
 /** Returns an SVG element for a horizontal line from `x1` to `x2` at `y`. */
-export function horizontal(x1: number, x2: number, y: number, stroke: Stroke): string {
+export function horizontalLine(x1: number, x2: number, y: number, stroke: Stroke): string {
   return element("line", { x1, x2, y1: y, y2: y, ...stroke });
 }
 
 /** Returns an SVG element for a vertical line from `y1` to `y2` at `x`. */
-export function vertical(x: number, y1: number, y2: number, stroke: Stroke): string {
+export function verticalLine(x: number, y1: number, y2: number, stroke: Stroke): string {
   return element("line", { x1: x, x2: x, y1, y2, ...stroke });
 }

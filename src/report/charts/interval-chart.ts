@@ -1,20 +1,20 @@
 /** A forest plot: one row per estimate, with a dot, an interval bar and an optional reference line. */
 import { scaleLinear, scaleLog } from "d3-scale";
 import { formatExactPercent } from "../../text/format/format.ts";
-import { element, escaped, rounded } from "../svg/xml.ts";
+import { element, escapeXml, formatSvgNumber } from "../svg/xml.ts";
 import { AXIS_HEIGHT, type AxisScale, drawXAxis, type XAxis } from "./axis.ts";
 import type { ChartInterval, ChartText } from "./chart.ts";
 import {
   type Canvas,
   type Drawing,
   drawChart,
-  horizontal,
+  horizontalLine,
   REFERENCE_LINE_STYLE,
-  vertical,
+  verticalLine,
 } from "./drawing.ts";
-import { drawCentered, oneLine } from "./labels.ts";
+import { drawCenteredLabel, oneLine } from "./labels.ts";
 import { layOutRows, type RowText } from "./rows.ts";
-import { durationTicks, formatTime, logTicks, ninesTicks } from "./ticks.ts";
+import { durationTicks, formatDurationTick, logDurationTicks, ninesTicks } from "./ticks.ts";
 
 export interface IntervalRow extends ChartInterval, RowText {
   /** The verdict that styles the row: green if good, red if bad, and a hollow dot if undecided. */
@@ -70,12 +70,17 @@ interface AxisKind extends Pick<XAxis, "ticks" | "format"> {
 }
 
 const KINDS: Readonly<Record<IntervalChart["scale"], AxisKind>> = {
-  duration: { scaleOf: scaleLinear, toScale: (seconds) => seconds, ticks: durationTicks, format: formatTime },
+  duration: {
+    scaleOf: scaleLinear,
+    toScale: (seconds) => seconds,
+    ticks: durationTicks,
+    format: formatDurationTick,
+  },
   downtime: {
     scaleOf: scaleLog,
     toScale: (seconds) => (seconds > 0 ? seconds : Number.NaN),
-    ticks: logTicks,
-    format: formatTime,
+    ticks: logDurationTicks,
+    format: formatDurationTick,
   },
   // A logarithmic axis of unavailability gives each nine the same width, but cannot show 100 %.
   availability: {
@@ -133,9 +138,9 @@ function drawReferences(
   const first = places.find((x) => x !== undefined);
   return [
     ...places.map((x, i) =>
-      x === undefined ? "" : vertical(x, middles[i] - reach, middles[i] + reach, REFERENCE_LINE_STYLE),
+      x === undefined ? "" : verticalLine(x, middles[i] - reach, middles[i] + reach, REFERENCE_LINE_STYLE),
     ),
-    first === undefined ? "" : drawCentered({ text: label, x: first, y: 9 }, width),
+    first === undefined ? "" : drawCenteredLabel({ text: label, x: first, y: 9 }, width),
   ];
 }
 
@@ -152,14 +157,14 @@ function drawBar(row: IntervalRow, y: number, place: PositionOf, left: number, r
   const dot = { cx: estimate, cy: y, r: 5, fill: verdict === "undecided" ? "var(--paper)" : color, ...line };
   const title = [label, value, detail].filter(Boolean).join(" · ");
   return [
-    horizontal(lower ?? left, upper ?? right, y, line),
-    lower === undefined ? drawArrow(left, y, -1, color) : vertical(lower, y - CAP, y + CAP, line),
-    upper === undefined ? drawArrow(right, y, 1, color) : vertical(upper, y - CAP, y + CAP, line),
-    estimate === undefined ? "" : element("circle", dot, [element("title", {}, [escaped(oneLine(title))])]),
+    horizontalLine(lower ?? left, upper ?? right, y, line),
+    lower === undefined ? drawArrow(left, y, -1, color) : verticalLine(lower, y - CAP, y + CAP, line),
+    upper === undefined ? drawArrow(right, y, 1, color) : verticalLine(upper, y - CAP, y + CAP, line),
+    estimate === undefined ? "" : element("circle", dot, [element("title", {}, [escapeXml(oneLine(title))])]),
   ];
 }
 
 function drawArrow(x: number, y: number, direction: 1 | -1, fill: string): string {
-  const d = `M${rounded(x)},${y - CAP}l${9 * direction},${CAP}l${-9 * direction},${CAP}z`;
+  const d = `M${formatSvgNumber(x)},${y - CAP}l${9 * direction},${CAP}l${-9 * direction},${CAP}z`;
   return element("path", { d, fill });
 }

@@ -1,7 +1,7 @@
 /** Draws single-line text labels in a chart. All positions and widths are in pixels. */
-import { type Font, shortened, widthOf } from "../svg/text.ts";
-import { element, escaped } from "../svg/xml.ts";
-import { SMALL, TEXT } from "./drawing.ts";
+import { ellipsizeMiddle, type Font, widthOf } from "../svg/text.ts";
+import { element, escapeXml } from "../svg/xml.ts";
+import { SMALL_FONT, TEXT_FONT } from "./drawing.ts";
 
 export interface Label {
   readonly text: string;
@@ -17,14 +17,14 @@ export interface Label {
 }
 
 /** The style of secondary text. */
-export const SECONDARY_TEXT_STYLE = { font: SMALL, color: "var(--quiet)" };
+export const SECONDARY_TEXT_STYLE = { font: SMALL_FONT, color: "var(--quiet)" };
 
 /** Returns an SVG text element, or an empty string if the label is empty or no character fits. */
 export function drawLabel(label: Label): string {
-  const { x, y, anchor, font = TEXT, color = "var(--ink)", maxWidth = Number.POSITIVE_INFINITY } = label;
+  const { x, y, anchor, font = TEXT_FONT, color = "var(--ink)", maxWidth = Number.POSITIVE_INFINITY } = label;
   const line = oneLine(label.text);
   if (line === "" || maxWidth < font.size) return "";
-  const shown = shortened(line, maxWidth, font);
+  const shown = ellipsizeMiddle(line, maxWidth, font);
   const attributes = {
     x,
     y,
@@ -35,15 +35,15 @@ export function drawLabel(label: Label): string {
     "font-weight": font.isBold ? 600 : undefined,
     fill: color,
   };
-  const full = shown === line ? [] : [element("title", {}, [escaped(line)])];
-  return element("text", attributes, [...full, escaped(shown)]);
+  const full = shown === line ? [] : [element("title", {}, [escapeXml(line)])];
+  return element("text", attributes, [...full, escapeXml(shown)]);
 }
 
 /** Draws a small label centered on its `x`, shifted as needed to stay within a canvas of `width`. */
-export function drawCentered(label: Omit<Label, "anchor" | "font" | "maxWidth">, width: number): string {
-  const half = Math.min(widthOf(oneLine(label.text), SMALL), width) / 2;
+export function drawCenteredLabel(label: Omit<Label, "anchor" | "font" | "maxWidth">, width: number): string {
+  const half = Math.min(widthOf(oneLine(label.text), SMALL_FONT), width) / 2;
   const x = Math.max(half, Math.min(label.x, width - half));
-  return drawLabel({ ...label, x, anchor: "middle", font: SMALL, maxWidth: width });
+  return drawLabel({ ...label, x, anchor: "middle", font: SMALL_FONT, maxWidth: width });
 }
 
 /** Collapses line breaks and other runs of whitespace into single spaces. */

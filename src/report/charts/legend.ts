@@ -1,13 +1,13 @@
 /** Draws the legend above a chart, with a swatch and a name for each series, on as few lines as fit. */
-import { type Font, widthOf, wrapped } from "../svg/text.ts";
-import { SMALL, TEXT } from "./drawing.ts";
+import { type Font, widthOf, wrapToWidth } from "../svg/text.ts";
+import { SMALL_FONT, TEXT_FONT } from "./drawing.ts";
 import { drawLabel, oneLine, SECONDARY_TEXT_STYLE } from "./labels.ts";
 
 export interface LegendEntry {
   readonly label: string;
   /** Secondary text that follows the label. */
   readonly detail?: string;
-  /** Draws a swatch that starts at `x`, is centered on `y` and is `SAMPLE_WIDTH` pixels wide. */
+  /** Draws a swatch that starts at `x`, is centered on `y` and is `SWATCH_WIDTH` pixels wide. */
   readonly sample?: (x: number, y: number) => string;
 }
 
@@ -17,7 +17,7 @@ export interface ChartLegend {
   readonly bottom: number;
 }
 
-export const SAMPLE_WIDTH = 28;
+export const SWATCH_WIDTH = 28;
 
 const LINE_HEIGHT = 22;
 const DETAIL_LINE_HEIGHT = 17;
@@ -30,9 +30,9 @@ export function drawLegend(entries: readonly LegendEntry[], width: number): Char
   let x = 0;
   let y = LINE_HEIGHT / 2;
   for (const { label, detail = "", sample } of entries) {
-    const sampleWidth = sample === undefined ? 0 : SAMPLE_WIDTH + GAP;
-    const labelWidth = paddedWidth(label, TEXT);
-    const detailWidth = paddedWidth(detail, SMALL);
+    const sampleWidth = sample === undefined ? 0 : SWATCH_WIDTH + GAP;
+    const labelWidth = paddedWidth(label, TEXT_FONT);
+    const detailWidth = paddedWidth(detail, SMALL_FONT);
     if (labelWidth + detailWidth === 0) continue;
     const needed = sampleWidth + labelWidth + detailWidth - GAP;
     if (x > 0 && x + needed > width) {
@@ -44,7 +44,7 @@ export function drawLegend(entries: readonly LegendEntry[], width: number): Char
     if (x + needed <= width) {
       marks.push(drawLabel({ ...SECONDARY_TEXT_STYLE, text: detail, x: from + labelWidth, y }));
     } else if (detailWidth > 0) {
-      for (const [i, text] of wrapped(oneLine(detail), width - from, SMALL).entries()) {
+      for (const [i, text] of wrapToWidth(oneLine(detail), width - from, SMALL_FONT).entries()) {
         if (i > 0 || labelWidth > 0) y += DETAIL_LINE_HEIGHT;
         marks.push(drawLabel({ ...SECONDARY_TEXT_STYLE, text, x: from, y }));
       }

@@ -1,6 +1,6 @@
 /** Lays out the rows of a chart with their labels, values and group headings. Sizes are in pixels. */
 import { type Font, widthOf } from "../svg/text.ts";
-import { type Canvas, HEADING, SMALL, TEXT } from "./drawing.ts";
+import { type Canvas, HEADING_FONT, SMALL_FONT, TEXT_FONT } from "./drawing.ts";
 import { drawLabel, oneLine, SECONDARY_TEXT_STYLE } from "./labels.ts";
 
 /** The text of a chart row. Text that does not fit is shortened in the middle. */
@@ -37,7 +37,7 @@ const VALUES_WIDTH_MAX = 270;
 /** The margin on each side of a narrow plot, which leaves space for the outermost tick labels. */
 const NARROW_INSET = 26;
 
-const VALUE: Font = { ...TEXT, isBold: true };
+const VALUE: Font = { ...TEXT_FONT, isBold: true };
 
 /** Stacks the rows from `top` down. Labels go beside the marks, or above them on a narrow canvas. */
 export function layOutRows(rows: readonly RowText[], canvas: Canvas, top: number): RowLayout {
@@ -50,7 +50,7 @@ export function layOutRows(rows: readonly RowText[], canvas: Canvas, top: number
   for (const [i, row] of rows.entries()) {
     const { group = "" } = row;
     if (group !== "" && group !== rows[i - 1]?.group) {
-      labels.push(drawLabel({ text: group, x: 0, y: y + 20, font: HEADING, maxWidth: width }));
+      labels.push(drawLabel({ text: group, x: 0, y: y + 20, font: HEADING_FONT, maxWidth: width }));
       y += GROUP_HEIGHT;
     }
     labels.push(...drawText(row, y + label));
@@ -84,10 +84,10 @@ function textAbove({ width }: Canvas): RowColumns {
 function textBeside(rows: readonly RowText[], { width }: Canvas): RowColumns {
   const widest = (name: "label" | "value" | "detail", font: Font, most: number) =>
     Math.min(Math.ceil(Math.max(...rows.map((row) => widthOf(oneLine(row[name] ?? ""), font)))), most);
-  const labels = widest("label", TEXT, LABELS_WIDTH_MAX);
+  const labels = widest("label", TEXT_FONT, LABELS_WIDTH_MAX);
   const values = widest("value", VALUE, VALUES_WIDTH_MAX);
   const gap = values > 0 ? DETAIL_GAP : 0;
-  const details = widest("detail", SMALL, Math.max(0, VALUES_WIDTH_MAX - values - gap));
+  const details = widest("detail", SMALL_FONT, Math.max(0, VALUES_WIDTH_MAX - values - gap));
   const detailsFrom = width - details;
   const valuesFrom = detailsFrom - (details > 0 ? gap : 0) - values;
   return {

@@ -3,7 +3,7 @@ import { scaleLinear } from "d3-scale";
 import { element } from "../svg/xml.ts";
 import { AXIS_HEIGHT, drawXAxis, type XAxis } from "./axis.ts";
 import type { ChartInterval, ChartText } from "./chart.ts";
-import { type Canvas, type Drawing, drawChart, horizontal, vertical } from "./drawing.ts";
+import { type Canvas, type Drawing, drawChart, horizontalLine, verticalLine } from "./drawing.ts";
 import { layOutRows, type RowText } from "./rows.ts";
 import { formatShareTick } from "./ticks.ts";
 
@@ -36,10 +36,10 @@ function drawOn(canvas: Canvas, { rows, axis: label }: SharesChart): Drawing {
     const bar = { x: left, width: scale(estimate) - left, y: y - BAR_HEIGHT / 2, height: BAR_HEIGHT };
     return [
       element("rect", { ...bar, fill: "var(--bar)" }),
-      vertical(left, y - BAR_HEIGHT / 2 - 3, y + BAR_HEIGHT / 2 + 3, { stroke: "var(--quiet)" }),
-      horizontal(from, to, y, WHISKER),
-      vertical(from, y - CAP, y + CAP, WHISKER),
-      vertical(to, y - CAP, y + CAP, WHISKER),
+      verticalLine(left, y - BAR_HEIGHT / 2 - 3, y + BAR_HEIGHT / 2 + 3, { stroke: "var(--quiet)" }),
+      horizontalLine(from, to, y, WHISKER),
+      verticalLine(from, y - CAP, y + CAP, WHISKER),
+      verticalLine(to, y - CAP, y + CAP, WHISKER),
     ];
   });
   const axis: XAxis = { label, scale, ticks: (_, count) => scale.ticks(count), format: formatShareTick };

@@ -8,15 +8,15 @@ import {
   type Canvas,
   type Drawing,
   drawChart,
-  horizontal,
+  horizontalLine,
   REFERENCE_LINE_STYLE,
   type Stroke,
-  vertical,
+  verticalLine,
 } from "./drawing.ts";
-import { drawCentered, drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
-import { drawLegend, SAMPLE_WIDTH } from "./legend.ts";
+import { drawCenteredLabel, drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
+import { drawLegend, SWATCH_WIDTH } from "./legend.ts";
 import { SERIES_COLORS } from "./theme.ts";
-import { formatShareTick, formatTime, logTicks, roundSpan } from "./ticks.ts";
+import { formatDurationTick, formatShareTick, logDurationTicks, roundLogAxisBounds } from "./ticks.ts";
 
 export interface StepCurves {
   /** The curves to draw. A curve without points is skipped. */
@@ -42,7 +42,7 @@ export function drawStepCurves(text: ChartText, chart: StepCurves): string | und
     .filter((x): x is number => x !== undefined && x > 0);
   if (times.length === 0) return undefined;
   const marked = chart.mark === undefined ? times : [...times, chart.mark.at];
-  const span = roundSpan(Math.min(...marked), Math.max(...marked));
+  const span = roundLogAxisBounds(Math.min(...marked), Math.max(...marked));
   return drawChart(text, (canvas) => drawOn(canvas, { ...chart, curves }, span));
 }
 
@@ -76,7 +76,12 @@ function drawOn(
     marks: [
       drawLabel({ ...SECONDARY_TEXT_STYLE, text: shares, x: 0, y: sharesAt, maxWidth: width }),
       ...drawYAxis(yAxis, left, width - RIGHT),
-      ...drawXAxis({ label, scale: x, ticks: logTicks, format: formatTime }, top, bottom, canvas),
+      ...drawXAxis(
+        { label, scale: x, ticks: logDurationTicks, format: formatDurationTick },
+        top,
+        bottom,
+        canvas,
+      ),
       ...curves.flatMap(({ points }, i) => drawCurve(points, i, x, y)),
       ...(mark === undefined ? [] : drawMark(mark.label, x(mark.at), { y: markAt, bottom, width })),
       ...legend.marks,
@@ -97,7 +102,7 @@ function strokeOf(index: number): Stroke & { readonly stroke: string } {
 }
 
 function sampleOf(index: number) {
-  return (x: number, y: number) => horizontal(x, x + SAMPLE_WIDTH, y, strokeOf(index));
+  return (x: number, y: number) => horizontalLine(x, x + SWATCH_WIDTH, y, strokeOf(index));
 }
 
 function drawCurve(points: readonly StepPoint[], index: number, x: AxisScale, y: AxisScale): string[] {
@@ -139,5 +144,8 @@ function drawMark(
   x: number,
   { y, bottom, width }: { y: number; bottom: number; width: number },
 ): string[] {
-  return [vertical(x, y + 9, bottom, REFERENCE_LINE_STYLE), drawCentered({ text: label, x, y }, width)];
+  return [
+    verticalLine(x, y + 9, bottom, REFERENCE_LINE_STYLE),
+    drawCenteredLabel({ text: label, x, y }, width),
+  ];
 }

@@ -70,7 +70,7 @@ function variables(colors: Palette): string {
 }
 
 /** The CSS that every page embeds. It contains no "<" or "&", and always prints in light colors. */
-export const THEME = [
+export const THEME_CSS = [
   `:root{color-scheme:light dark;${variables(LIGHT)}}`,
   `@media screen and (prefers-color-scheme:dark){:root{${variables(DARK)}}}`,
   "@media print{:root{color-scheme:light}.chart{break-inside:avoid}}",

@@ -33,8 +33,8 @@ export function durationTicks(scale: AxisScale, count: number): number[] {
 }
 
 /** Formats a tick's duration, for example as `0`, `−30 min`, `1 h 30 min`, `12 d` or `3 y`. */
-export function formatTime(seconds: number): string {
-  if (seconds < 0) return `−${formatTime(-seconds)}`;
+export function formatDurationTick(seconds: number): string {
+  if (seconds < 0) return `−${formatDurationTick(-seconds)}`;
   if (seconds === 0) return "0";
   if (seconds < 1) return `${Number((seconds * 1000).toPrecision(6))} ms`;
   if (seconds < MINUTE) return `${Number(seconds.toPrecision(6))} s`;
@@ -58,7 +58,7 @@ const UNITS = [
 /**
  * Returns the ends of a logarithmic axis: the nearest round duration below `from` and the nearest above `to`.
  */
-export function roundSpan(from: number, to: number): [number, number] {
+export function roundLogAxisBounds(from: number, to: number): [number, number] {
   return [
     ROUND.slice(0, -1).findLast((duration) => duration < from) ?? ROUND[0],
     ROUND.slice(1).find((duration) => duration > to) ?? ROUND[ROUND.length - 1],
@@ -73,7 +73,7 @@ const LANDMARKS = [
 ];
 
 /** Returns about `count` round durations as ticks for a log axis, preferring 1 s, 1 min, 1 h, etc. */
-export function logTicks(scale: AxisScale, count: number): number[] {
+export function logDurationTicks(scale: AxisScale, count: number): number[] {
   const [from, to] = scale.domain();
   const [left, right] = scale.range();
   const minGap = (right - left) / count;

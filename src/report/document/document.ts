@@ -2,7 +2,7 @@
  * The document model. A view describes its output as a `Document`, and one of three renderers prints it:
  * terminal.ts, markdown.ts or html.tsx. Every string in a document is plain text, which the renderers escape.
  */
-import type { Formatted } from "../../text/format/format.ts";
+import type { FormattedEstimate } from "../../text/format/format.ts";
 
 export interface Document {
   readonly title: string;
@@ -82,7 +82,7 @@ export interface RowGroup<Row = readonly Cell[]> {
 }
 
 /** A formatted value. Its field `interval` holds a confidence interval or other short qualifier. */
-export interface Cell extends Formatted {
+export interface Cell extends FormattedEstimate {
   readonly tone?: Tone;
   /** The length of a bar beside the value, where 1 is full. A larger value is marked as an overrun. */
   readonly bar?: number;
@@ -172,7 +172,7 @@ export type ColumnOf<Item> = readonly [
 type TableOptions = Pick<TableBlock, "hasTitle">;
 
 /** Returns a numeric column, optionally under the heading `span` that it shares with its neighbors. */
-export function numeric(title: string, span?: string): ColumnHead {
+export function numericColumn(title: string, span?: string): ColumnHead {
   return { title, span, isNumeric: true };
 }
 

@@ -3,7 +3,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { renderToString } from "preact-render-to-string";
 import { version } from "../../version.ts";
 import { contentSecurityHash, readBundle } from "../bundles.ts";
-import { THEME } from "../charts/theme.ts";
+import { THEME_CSS } from "../charts/theme.ts";
 import { toValidXml } from "../svg/xml.ts";
 import {
   type Block,
@@ -48,7 +48,7 @@ export function renderHtml({ title, blocks }: Document, kind: string): string {
 <meta name="generator" content="quorate ${version()}">
 ${renderToString(<title>{title}</title>)}
 <style>
-${THEME}
+${THEME_CSS}
 ${readBundle("report.css")}
 </style>
 ${script === undefined ? "" : `<script type="module">${script}</script>\n`}</head>

@@ -31,7 +31,7 @@ interface Measured extends ColumnHead {
 type LayoutStage = "natural" | "wrappedHeadings" | "wrappedCells";
 
 /** Returns a function that colors terminal text according to `tone`. */
-export function painter(tone: Tone | undefined, colors: Colors): (text: string) => string {
+export function colorizerFor(tone: Tone | undefined, colors: Colors): (text: string) => string {
   const byTone = { good: colors.green, bad: colors.red, warn: colors.yellow, quiet: colors.dim };
   return tone === undefined ? (text) => text : byTone[tone];
 }
@@ -178,7 +178,7 @@ function partLines(
       const cells = columns.map((column) => column.cells[next]);
       next++;
       const stacks = cells.map((cell, i) => cellLines(cell, rowWidths[i]));
-      return sideBySide(stacks, rowWidths, (text, i) => painter(cells[i].tone, colors)(text));
+      return sideBySide(stacks, rowWidths, (text, i) => colorizerFor(cells[i].tone, colors)(text));
     });
     return [
       ...(title === "" ? [] : wrap(title, width).map(colors.bold)),

@@ -3,7 +3,7 @@
 import { wrap } from "../../text/wrap.ts";
 import type { Appearance } from "../terminal/appearance.ts";
 import { type Block, type Blocks, type Document, flatten, type Line, withNoBreakSpaces } from "./document.ts";
-import { painter, tableLines } from "./terminal-table.ts";
+import { colorizerFor, tableLines } from "./terminal-table.ts";
 
 /** The indentation of a section's content and of a line's continuation. */
 const INDENT = "  ";
@@ -57,7 +57,7 @@ function titleLines(title: string, { colors, width }: Appearance): string[] {
 }
 
 function statementLines({ text, tone }: Line, style: Appearance): string[] {
-  const paint = painter(tone, style.colors);
+  const paint = colorizerFor(tone, style.colors);
   if (tone === "bad" || tone === "warn") return marked(paint("!"), text, style);
   if (text.length <= style.width) return [paint(text)];
   const [first, ...rest] = wrap(withNoBreakSpaces(text), style.width - INDENT.length).map(paint);

@@ -1,14 +1,14 @@
 /** The output of `quorate backtest --json`. Times are in seconds; unknown or infinite values are null. */
 import {
-  type Backtest,
+  type BacktestResult,
   EXPECTED_COVERAGE,
   FALSE_ALARM_RATE,
   type TestedSubject,
 } from "../../analysis/backtest/backtest.ts";
-import type { Measure } from "../../scenario/logs/statistics.ts";
-import { mtbfRange } from "../views/backtest.ts";
+import type { BacktestStatistic } from "../../scenario/logs/statistics.ts";
+import { mtbfRangeYaml } from "../views/backtest.ts";
 
-const KEYS: Readonly<Record<Measure, string>> = {
+const KEYS: Readonly<Record<BacktestStatistic, string>> = {
   count: "failures",
   median: "median_duration_s",
   total: "down_s",
@@ -16,7 +16,7 @@ const KEYS: Readonly<Record<Measure, string>> = {
   most: "most_at_once",
 };
 
-export function backtestJson(scenario: string, log: string, seed: string, backtest: Backtest) {
+export function backtestJson(scenario: string, log: string, seed: string, backtest: BacktestResult) {
   const { period, histories, subjects, chance, isAlarm, shortest, withPlanned, notes } = backtest;
   return {
     version: 1,
@@ -49,7 +49,7 @@ function subjectJson(subject: TestedSubject, histories: number) {
     parts: parts.length,
     figures: Object.fromEntries(entries),
     mtbf_s: mtbf,
-    mtbf: mtbfRange(subject) ?? null,
+    mtbf: mtbfRangeYaml(subject) ?? null,
     began_with: {
       log: began.inLog,
       model: began.inModel.map(({ cause, count }) => ({ cause, count: count / histories })),

@@ -2,14 +2,14 @@
 
 import type { ContingencyOutcome } from "../../analysis/contingency/contingency.ts";
 import type { FailureSetPattern } from "../../analysis/contingency/groups.ts";
-import type { WorstCase } from "../../analysis/contingency/record.ts";
+import type { WorstOrderEffect } from "../../analysis/contingency/record.ts";
 import { manifestHead } from "../../metrics/estimates/manifest.ts";
 import { diagnosticsField } from "../../warnings/warning.ts";
 import { cutSetText } from "../views/contingency.ts";
 
 export function contingencyJson(outcome: ContingencyOutcome, folder: string): Record<string, unknown> {
   const { scenario, candidates, recoveries, timing } = outcome;
-  const groupOf = (group: FailureSetPattern<WorstCase>, time = "down_s") => ({
+  const groupOf = (group: FailureSetPattern<WorstOrderEffect>, time = "down_s") => ({
     words: cutSetText(group, candidates),
     size: group.sets[0].parts.length,
     sets: group.sets.map(({ parts, seconds, probability }) => ({

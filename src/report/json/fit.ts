@@ -1,8 +1,8 @@
 /** The output of `quorate fit --json`. Times are in seconds. */
 
-import type { Analysis, TestedFit } from "../../analysis/fit/analysis.ts";
+import type { FitAnalysis, TestedFit } from "../../analysis/fit/analysis.ts";
 import {
-  fragmentLines,
+  failureModeYamlLines,
   recommendedDistributionYaml,
   scenarioDistribution,
 } from "../../analysis/fit/fragment.ts";
@@ -23,7 +23,7 @@ export function fitJson(
   seed: string,
   confidence: number,
   reading: FitInput,
-  analyses: readonly Analysis[],
+  analyses: readonly FitAnalysis[],
 ): Record<string, unknown> {
   const columns = reading.columns.map(({ role, name, isGuessed }) => ({
     role,
@@ -39,11 +39,11 @@ export function fitJson(
     confidence,
     seed,
     quantities: analyses.map(quantity),
-    fragment: fragmentLines(analyses).join("\n"),
+    fragment: failureModeYamlLines(analyses).join("\n"),
   };
 }
 
-function quantity(analysis: Analysis): Record<string, unknown> {
+function quantity(analysis: FitAnalysis): Record<string, unknown> {
   const { observed, verdict, fits, failed, meanBound, notes } = analysis;
   return {
     quantity: observed.key,

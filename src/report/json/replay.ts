@@ -2,7 +2,7 @@
 
 import type { ReplaySelection } from "../../analysis/replay/selection.ts";
 import type { ReplaySource } from "../../analysis/replay/source.ts";
-import { withComponent } from "../../compat/storage/old-columns.ts";
+import { withDeprecatedComponentField } from "../../compat/storage/old-columns.ts";
 import type { ReplayedEvent, ReplayedIncident, ReplayedOutage } from "../../runner/replay/replay.ts";
 import { ENGINE_VERSION } from "../../storage/provenance.ts";
 
@@ -46,9 +46,9 @@ export function replayJson(
     })),
     outages: selection.outages.map(outageRow),
     incidents: byIncident.flatMap(({ incident }) =>
-      incident === undefined ? [] : [withComponent(incidentRow(incident))],
+      incident === undefined ? [] : [withDeprecatedComponentField(incidentRow(incident))],
     ),
-    timeline: selection.events.map(eventRow).map(withComponent),
+    timeline: selection.events.map(eventRow).map(withDeprecatedComponentField),
     cut_at_s: selection.cutAt ?? null,
   };
 }

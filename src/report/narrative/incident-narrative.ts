@@ -16,7 +16,7 @@ export interface DownSpan {
   to: number;
 }
 
-export interface TimeSegment {
+export interface IncidentSegment {
   readonly cause: string;
   /**
    * The components whose failures started this segment. Empty if the segment's events belong to no incident.
@@ -36,10 +36,10 @@ const MERGE_WINDOW = 600;
 export class IncidentNarrative {
   /** The events of the timeline. They are sorted by time, as are `segments`, `outages` and `faults`. */
   readonly events: ReplayedEvent[] = [];
-  readonly segments: TimeSegment[] = [];
+  readonly segments: IncidentSegment[] = [];
   readonly outages: DownSpan[] = [];
   readonly faults: DownSpan[] = [];
-  readonly #segmentByIncident = new Map<number | undefined, TimeSegment>();
+  readonly #segmentByIncident = new Map<number | undefined, IncidentSegment>();
   readonly #open = new Map<string, DownSpan>();
 
   constructor(events: readonly ReplayedEvent[]) {
@@ -70,11 +70,11 @@ export class IncidentNarrative {
     }
   }
 
-  segmentOf({ incident }: ReplayedEvent): TimeSegment | undefined {
+  segmentOf({ incident }: ReplayedEvent): IncidentSegment | undefined {
     return this.#segmentByIncident.get(incident);
   }
 
-  #begin({ time, incident, cause = "Events outside any incident" }: ReplayedEvent): TimeSegment {
+  #begin({ time, incident, cause = "Events outside any incident" }: ReplayedEvent): IncidentSegment {
     let segment = this.segments.at(-1);
     if (segment === undefined || segment.cause !== cause || time > segment.start + MERGE_WINDOW) {
       segment = { cause, parts: [], start: time, end: time, events: [], outages: [], faults: [] };
@@ -88,7 +88,7 @@ export class IncidentNarrative {
 const NAMES_MAX = 3;
 
 /** Returns a heading naming what failed, such as "rack-4: rack outage" or "Injected failure of rack-2". */
-export function headingOf({ cause, parts }: TimeSegment): string {
+export function headingOf({ cause, parts }: IncidentSegment): string {
   const names = nameList(parts, NAMES_MAX);
   if (cause === INJECTED_CAUSE) return `Injected failure of ${names}`;
   return names === "" || cause.includes(names)

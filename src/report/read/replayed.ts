@@ -5,7 +5,7 @@ import { featuredService, worstSamplePath } from "../../runner/replay/worst-case
 import { readWorstTimeline, timelineOf, type WorstTimeline } from "../../runner/replay/worst-timeline.ts";
 import { readStoredModel } from "../../runner/stored/stored-run.ts";
 import { ScenarioError } from "../../scenario/index.ts";
-import { engineNotice } from "../../storage/provenance.ts";
+import { engineMismatchNotice } from "../../storage/provenance.ts";
 import { mergedEventLines } from "../narrative/event-text.ts";
 import { snapshotOf } from "../topology/snapshot.ts";
 import type { NarrativeLine, ReplayedData, RunData } from "./run-data.ts";
@@ -37,7 +37,7 @@ function compiledRun({ folder, result }: RunData): CompiledRun | undefined {
   try {
     return readStoredModel(folder);
   } catch (error) {
-    if (error instanceof ScenarioError && engineNotice(result.run) !== undefined) return undefined;
+    if (error instanceof ScenarioError && engineMismatchNotice(result.run) !== undefined) return undefined;
     throw error;
   }
 }

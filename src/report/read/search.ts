@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { verifiedPath } from "../../storage/folder/checksums.ts";
-import { PROVENANCE, readableProvenance } from "../../storage/provenance.ts";
+import { PROVENANCE_SCHEMA, readableProvenance } from "../../storage/provenance.ts";
 import { readJson } from "../../storage/read-json.ts";
 import { RUN_FILE } from "../../storage/run-folder.ts";
 
@@ -10,6 +10,6 @@ import { RUN_FILE } from "../../storage/run-folder.ts";
  */
 export function readSearchManifest<T>(folder: string, manifest: z.ZodType<T>): T {
   const file = verifiedPath(folder, RUN_FILE);
-  readableProvenance(readJson(file, PROVENANCE), file);
+  readableProvenance(readJson(file, PROVENANCE_SCHEMA), file);
   return readJson(file, manifest);
 }

@@ -11,10 +11,10 @@ import { kindOfStoredSlo, type StoredSloKind } from "../../compat/storage/stored
 import type { SloVerdict } from "../../metrics/definitions/service/objective.ts";
 import type { Slo, SloMeasure } from "../../metrics/definitions/service/thresholds.ts";
 import type { ServiceCause } from "../../metrics/estimates/causes.ts";
-import { earlierResultIn, type Request } from "../../runner/checkpoints/request.ts";
+import { earlierResultIn, type StoredRequest } from "../../runner/checkpoints/request.ts";
 import { readStoredScenario, type StoredScenario } from "../../runner/stored/stored-run.ts";
 import { verifiedPath } from "../../storage/folder/checksums.ts";
-import { PROVENANCE, readableProvenance } from "../../storage/provenance.ts";
+import { PROVENANCE_SCHEMA, readableProvenance } from "../../storage/provenance.ts";
 import { readJson } from "../../storage/read-json.ts";
 import { readRows } from "../../storage/read-rows.ts";
 import { damagedFileError } from "../../storage/results-error.ts";
@@ -88,7 +88,7 @@ export interface DesignSlo extends Pick<Slo, "words" | "measure" | "limit"> {
 export interface StoredSweep extends SweepData {
   readonly scenario: StoredScenario;
   /** The options of the sweep. Undefined for quorate 0.1.0, which did not store them. */
-  readonly request: Request | undefined;
+  readonly request: StoredRequest | undefined;
 }
 
 type SweepRow = Readonly<Record<string, CellValue>>;
@@ -132,7 +132,7 @@ export function sweepDataOf(outcome: SweepOutcome): SweepData {
 /** Reads a sweep without compiling its scenario. Rejects with a ResultsError for missing or bad files. */
 export async function readSweep(folder: string): Promise<StoredSweep> {
   const runFile = verifiedPath(folder, RUN_FILE);
-  readableProvenance(readJson(runFile, PROVENANCE), runFile);
+  readableProvenance(readJson(runFile, PROVENANCE_SCHEMA), runFile);
   const run = readJson(runFile, SWEEP_MANIFEST);
   const path = verifiedPath(folder, SWEEP_FILE);
   const { rows, currency } = await readDesignRows(path, run);

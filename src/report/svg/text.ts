@@ -44,7 +44,7 @@ const ELLIPSIS = "…";
  * Shortens `text` to fit `width` pixels. The ellipsis goes in the middle, because names often differ only at
  * the end.
  */
-export function shortened(text: string, width: number, font: Font): string {
+export function ellipsizeMiddle(text: string, width: number, font: Font): string {
   if (widthOf(text, font) <= width) return text;
   const characters = [...text];
   for (let kept = characters.length - 1; kept > 0; kept--) {
@@ -60,7 +60,7 @@ export function shortened(text: string, width: number, font: Font): string {
  * instead, and stays empty if the first word does not fit. A word that is wider than a line is broken between
  * characters.
  */
-export function wrapped(text: string, width: number, font: Font, first = width): string[] {
+export function wrapToWidth(text: string, width: number, font: Font, first = width): string[] {
   const lines: string[] = [];
   let line = "";
   const limit = () => (lines.length === 0 ? first : width);

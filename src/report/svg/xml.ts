@@ -17,7 +17,7 @@ export function toValidXml(text: string): string {
 }
 
 /** Escapes text for an element's content or a quoted attribute. Line breaks become spaces. */
-export function escaped(text: string): string {
+export function escapeXml(text: string): string {
   return toValidXml(text)
     .replace(/[\t\n\r]+/g, " ")
     .replace(/[&<>"']/g, (character) => ENTITIES[character]);
@@ -31,13 +31,13 @@ export function element(
 ): string {
   const written = Object.entries(attributes).flatMap(([key, value]) => {
     if (value === undefined) return [];
-    return [` ${key}="${typeof value === "number" ? rounded(value) : escaped(value)}"`];
+    return [` ${key}="${typeof value === "number" ? formatSvgNumber(value) : escapeXml(value)}"`];
   });
   const open = `<${name}${written.join("")}`;
   return children.length === 0 ? `${open}/>` : `${open}>${children.join("")}</${name}>`;
 }
 
 /** Formats `value` with at most two decimals. */
-export function rounded(value: number): string {
+export function formatSvgNumber(value: number): string {
   return String(Math.round(value * 100) / 100);
 }

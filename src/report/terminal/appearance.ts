@@ -40,7 +40,7 @@ function trustedColors(): Colors {
   return { isColorSupported, ...Object.fromEntries(marked) };
 }
 
-export function widthOf(stream: Stream): number {
+export function terminalWidthOf(stream: Stream): number {
   return Math.min(stream.columns || WIDTH_UNKNOWN, WIDTH_MAX);
 }
 
@@ -48,7 +48,7 @@ export function widthOf(stream: Stream): number {
 export const CLEAR_LINE = markTrusted("\r\u001b[2K");
 
 export function appearanceOf(stream: Stream): Appearance {
-  return { colors: colorsOf(stream), width: widthOf(stream) };
+  return { colors: colorsOf(stream), width: terminalWidthOf(stream) };
 }
 
 /** Returns whether `stream` is a terminal on which a line can be erased and redrawn. */

@@ -3,11 +3,11 @@ import type { ReplayedEvent } from "../../runner/replay/replay.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import type { DownSpan, TimeSegment } from "../narrative/incident-narrative.ts";
+import type { DownSpan, IncidentSegment } from "../narrative/incident-narrative.ts";
 import { SLOWDOWN_LEAD_SECONDS, TimeScale } from "./time-scale.ts";
 
 /** The events, outages and faults of one simulation. `name` labels it if several are compared. */
-export interface SiteTrack extends Pick<TimeSegment, "outages" | "faults"> {
+export interface SiteTrack extends Pick<IncidentSegment, "outages" | "faults"> {
   readonly events: readonly ReplayedEvent[];
   readonly name?: string;
 }
@@ -22,7 +22,11 @@ export function timeScaleOf(tracks: readonly SiteTrack[]): TimeScale {
     ...tracks.flatMap(({ events }) => events.map(({ time }) => time)),
     ...spans.filter(Number.isFinite),
   ].sort((a, b) => a - b);
-  return new TimeScale(times[0] - SLOWDOWN_LEAD_SECONDS, times[times.length - 1] + SLOWDOWN_LEAD_SECONDS, times);
+  return new TimeScale(
+    times[0] - SLOWDOWN_LEAD_SECONDS,
+    times[times.length - 1] + SLOWDOWN_LEAD_SECONDS,
+    times,
+  );
 }
 
 interface CloseUpProps {
@@ -123,7 +127,10 @@ function ticksOf(scale: TimeScale): number[] {
   let free = 0;
   return scale.times.slice(1, -1).filter((time) => {
     const position = scale.positionOf(time);
-    if (position < free || (free > 0 && position > scale.positionOf(scale.end - SLOWDOWN_LEAD_SECONDS) - 2 * apart))
+    if (
+      position < free ||
+      (free > 0 && position > scale.positionOf(scale.end - SLOWDOWN_LEAD_SECONDS) - 2 * apart)
+    )
       return false;
     free = position + apart;
     return true;

@@ -6,10 +6,10 @@
 import type { Requirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import type { Bar, Box } from "./boxes.ts";
+import type { Box, DependencyBar } from "./boxes.ts";
 import { type BoxNesting, SITE } from "./nesting.ts";
 
-type BarDependency = Omit<Bar, "hosts">;
+type BarDependency = Omit<DependencyBar, "hosts">;
 
 /**
  * Adds a bar to `boxes` for each failure domain that hosts share, such as a power feed, and one bar for all

@@ -1,7 +1,7 @@
 /** The blast radius of each component: the services that go down when its loss is simulated. */
 
 import type { UserAction } from "../../analysis/interactive/injected-faults.ts";
-import type { Interruption } from "../../engine/fault-injector.ts";
+import type { PredictedInterruption } from "../../engine/fault-injector.ts";
 import { BLAST_RADIUS_OUTAGE_MIN } from "../../model/injection/brief-outages.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
@@ -9,10 +9,10 @@ import { nameList } from "../../text/format/name-list.ts";
 import type { SitePlan } from "./plan.ts";
 
 /** The service interruptions that the loss of a component causes, for each component that was tested. */
-export type BlastRadii = ReadonlyMap<number, readonly Interruption[]>;
+export type BlastRadii = ReadonlyMap<number, readonly PredictedInterruption[]>;
 
 /** How long each component stays failed when its blast radius is simulated, in seconds. */
-export const LOOK_AHEAD = 3600;
+export const BLAST_RADIUS_FAILURE_SECONDS = 3600;
 
 const NAMES_MAX = 5;
 
@@ -25,7 +25,10 @@ export function failActionsFor({ fullNames }: SitePlan, parts: readonly number[]
  * Pairs each component in `parts` with the service interruptions that its loss causes, except very short
  * ones.
  */
-export function blastRadiiOf(parts: readonly number[], outcomes: readonly Interruption[][]): BlastRadii {
+export function blastRadiiOf(
+  parts: readonly number[],
+  outcomes: readonly PredictedInterruption[][],
+): BlastRadii {
   return new Map(
     parts.map((part, i) => [part, outcomes[i].filter(({ down }) => down >= BLAST_RADIUS_OUTAGE_MIN)]),
   );
@@ -36,7 +39,7 @@ export function blastRadiiOf(parts: readonly number[], outcomes: readonly Interr
  * is new, or if it was temporary and is now lasting.
  */
 export function worsenedBlastRadii(before: BlastRadii, now: BlastRadii): BlastRadii {
-  const wasBetter = (part: number, { service, lasts }: Interruption) =>
+  const wasBetter = (part: number, { service, lasts }: PredictedInterruption) =>
     before.get(part)?.every((then) => then.service !== service || (lasts && !then.lasts));
   return new Map(
     [...now].map(([part, outages]) => [part, outages.filter((outage) => wasBetter(part, outage))]),

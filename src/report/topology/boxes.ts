@@ -5,7 +5,7 @@ import type { Model } from "../../model/model.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { type BoxNesting, enclosingDomainChain, SITE } from "./nesting.ts";
 
-export interface Bar {
+export interface DependencyBar {
   readonly domains: readonly number[];
   /** How many of `domains`, such as power feeds, must be up. */
   readonly need: number;
@@ -25,7 +25,7 @@ export interface Box {
   readonly domain: number;
   readonly boxes: Box[];
   readonly hosts: number[];
-  readonly bars: Bar[];
+  readonly bars: DependencyBar[];
   /** The hosts in this box and in all boxes nested within it. */
   readonly allHosts: number[];
 }

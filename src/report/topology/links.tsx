@@ -1,17 +1,23 @@
 /** Draws the links between sites, each as a line between the names of the two sites that it joins. */
 import type { Model } from "../../model/model.ts";
 import { isInService } from "../../model/moment.ts";
-import type { Bar } from "./boxes.ts";
+import type { DependencyBar } from "./boxes.ts";
 import { Part, type PictureView } from "./part.tsx";
 
-export function isLink({ domains }: Model, bar: Bar): boolean {
+export function isLink({ domains }: Model, bar: DependencyBar): boolean {
   return bar.domains.every((domain) => domains[domain].between !== undefined);
 }
 
 /**
  * Draws the links between sites. Each entry of `links` holds the parallel links between one pair of sites.
  */
-export function Links({ view, links }: { readonly view: PictureView; readonly links: readonly Bar[] }) {
+export function Links({
+  view,
+  links,
+}: {
+  readonly view: PictureView;
+  readonly links: readonly DependencyBar[];
+}) {
   const { model, parts } = view.plan;
   if (links.length === 0) return null;
   const isUp = (domain: number): boolean => isInService(view.moment, parts.firstDomain + domain);

@@ -43,7 +43,7 @@ export function shortCodesFor(names: readonly string[]): string[] {
 }
 
 /** Abbreviates an instance name: "cp2" for `prod/control-plane-2`, or "vc1" for `prod/vcenter-1`. */
-export function abbreviated(name: string): string {
+export function abbreviateInstanceName(name: string): string {
   const words = unqualifiedPartName(name).match(/\p{L}+/gu) ?? [];
   const letters = words.length === 1 ? [...words[0]] : words.map(([letter]) => letter);
   return letters.slice(0, 2).join("") + (/\d+$/.exec(name)?.[0] ?? "");
@@ -54,7 +54,7 @@ export function abbreviated(name: string): string {
  * and "cp1b".
  */
 export function distinctLabels(names: readonly string[]): string[] {
-  const labels = names.map(abbreviated);
+  const labels = names.map(abbreviateInstanceName);
   for (const [, same] of grouped([...labels.keys()], (i) => labels[i]))
     if (same.length > 1) for (const [n, i] of same.entries()) labels[i] += (10 + n).toString(36);
   return labels;

@@ -4,11 +4,11 @@ import type { VNode } from "preact";
 import { isInService } from "../../model/moment.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import type { Bar, Box } from "./boxes.ts";
+import type { Box, DependencyBar } from "./boxes.ts";
 import { type Guests, guestsOf, HostView } from "./host.tsx";
 import { isLink, Links } from "./links.tsx";
 import { LETTERS_MAX, Part, type PictureView } from "./part.tsx";
-import { abbreviationsOf, isFoldable, type SitePlan } from "./plan.ts";
+import { abbreviationsOf, type SitePlan, startsCollapsed } from "./plan.ts";
 
 export function Picture({ view }: { readonly view: PictureView }) {
   const { plan, live } = view;
@@ -27,7 +27,7 @@ interface BoxProps {
 }
 
 function Inside({ view, guests, box }: BoxProps) {
-  const bars = (list: readonly Bar[]) =>
+  const bars = (list: readonly DependencyBar[]) =>
     list.map((bar) => <Bars key={bar} view={view} box={box} bar={bar} />);
   const links = box.bars.filter((bar) => isLink(view.plan.model, bar));
   const loose = box.bars.filter((bar) => bar.hosts.length === 0 && !links.includes(bar));
@@ -59,7 +59,7 @@ function Place({ view, guests, box }: BoxProps) {
   const { plan, moment, live } = view;
   const part = plan.parts.firstDomain + box.domain;
   const isDark = box.domain >= 0 && !isInService(moment, part);
-  const isOpen = !isFoldable(plan, box) || (live?.unfolded.has(box) ?? false);
+  const isOpen = !startsCollapsed(plan, box) || (live?.unfolded.has(box) ?? false);
   return (
     <div class={`box${isDark ? " dark" : ""}${isOpen ? " open" : ""}`}>
       {box.domain >= 0 ? (
@@ -74,7 +74,7 @@ function Place({ view, guests, box }: BoxProps) {
           )}
         </b>
       )}
-      {isFoldable(plan, box) && <Fold view={view} guests={guests} box={box} />}
+      {startsCollapsed(plan, box) && <Fold view={view} guests={guests} box={box} />}
       {isOpen && <Inside view={view} guests={guests} box={box} />}
     </div>
   );
@@ -102,7 +102,7 @@ function Fold({ view: { moment, live }, guests, box }: BoxProps) {
   );
 }
 
-function Bars({ view, box, bar }: Omit<BoxProps, "guests"> & { readonly bar: Bar }) {
+function Bars({ view, box, bar }: Omit<BoxProps, "guests"> & { readonly bar: DependencyBar }) {
   const { plan } = view;
   const { domains, need, isRedundant, hosts } = bar;
   return (

@@ -135,7 +135,7 @@ export function isPrimary(plan: SitePlan, moment: Moment, part: number): boolean
 }
 
 /** Returns whether `box` starts collapsed, showing only a summary of its hosts. */
-export function isFoldable({ scale }: SitePlan, box: Box): boolean {
+export function startsCollapsed({ scale }: SitePlan, box: Box): boolean {
   return scale === "folded" && box.boxes.length === 0;
 }
 
@@ -146,7 +146,7 @@ export function visibleParts(plan: SitePlan, unfolded: ReadonlySet<Box> = new Se
   const boxes = [plan.site];
   for (const box of boxes) {
     if (box.domain >= 0) domains.add(box.domain);
-    if (isFoldable(plan, box) && !unfolded.has(box)) continue;
+    if (startsCollapsed(plan, box) && !unfolded.has(box)) continue;
     for (const domain of box.bars.flatMap((bar) => bar.domains)) domains.add(domain);
     hosts.push(...box.hosts);
     boxes.push(...box.boxes);

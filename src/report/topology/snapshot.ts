@@ -1,11 +1,16 @@
 /** The state of a site at one moment of a replication, for drawing a static picture. */
 import { Recorder } from "../../analysis/interactive/recorder.ts";
-import { isPlacementDrawn } from "../../engine/failure-tests/sampled-placements.ts";
+import { isInitialPlacementRandom } from "../../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
 import type { Moment } from "../../model/moment.ts";
 import type { SamplePath } from "../../runner/replay/sample-path.ts";
 import { pluralize } from "../../text/format/format.ts";
-import { type BlastRadii, blastRadiiOf, failActionsFor, LOOK_AHEAD } from "./blast-radius.ts";
+import {
+  BLAST_RADIUS_FAILURE_SECONDS,
+  type BlastRadii,
+  blastRadiiOf,
+  failActionsFor,
+} from "./blast-radius.ts";
 import { layOutSite, type SitePlan, visibleParts } from "./plan.ts";
 
 export interface SiteSnapshot {
@@ -33,8 +38,11 @@ export function snapshotOf(model: Model, replication: SamplePath, time: number):
   const plan = layOutSite(model);
   const recorder = new Recorder(model, replication);
   const parts = visibleParts(plan).slice(0, plan.scale === "folded" ? TRIED_MAX : undefined);
-  const blastRadii = blastRadiiOf(parts, recorder.lookAhead(time, failActionsFor(plan, parts), LOOK_AHEAD));
-  const drawnFor = isPlacementDrawn(model) ? replication.replication : undefined;
+  const blastRadii = blastRadiiOf(
+    parts,
+    recorder.lookAhead(time, failActionsFor(plan, parts), BLAST_RADIUS_FAILURE_SECONDS),
+  );
+  const drawnFor = isInitialPlacementRandom(model) ? replication.replication : undefined;
   return { plan, moment: recorder.momentAt(time), blastRadii, drawnFor };
 }
 

@@ -1,6 +1,6 @@
 /** The output of `quorate backtest`: the verdict, observed and predicted statistics, and advice. */
 import {
-  type Backtest,
+  type BacktestResult,
   EXPECTED_COVERAGE,
   FALSE_ALARM_RATE,
   type TestedStatistic,
@@ -8,19 +8,25 @@ import {
 } from "../../analysis/backtest/backtest.ts";
 import { durationText, LIFETIME_MAX } from "../../analysis/fit/fragment.ts";
 import { quoted } from "../../scenario/logs/problems.ts";
-import type { Measure } from "../../scenario/logs/statistics.ts";
-import { WITHIN_RANGE } from "../../scenario/uncertainty/range.ts";
+import type { BacktestStatistic } from "../../scenario/logs/statistics.ts";
+import { RANGE_PROBABILITY } from "../../scenario/uncertainty/range.ts";
 import { causeDisplayName } from "../../text/format/cause-name.ts";
 import { formatCount, formatDuration, formatExactPercent } from "../../text/format/format.ts";
-import { formatMoment } from "../../text/format/moment.ts";
+import { formatUtcTime } from "../../text/format/moment.ts";
 import { formatPValue } from "../../text/format/p-value.ts";
-import { formatBoundsRange, formatRoughValue, roughChance, TIME, UNITLESS } from "../../text/format/rough.ts";
+import {
+  formatBoundsRange,
+  formatRoughValue,
+  roughChance,
+  TIME_SCALE,
+  UNITLESS_SCALE,
+} from "../../text/format/rough.ts";
 import {
   type Cell,
   type Document,
   groupedTable,
   type Line,
-  numeric,
+  numericColumn,
   text,
   warn,
 } from "../document/document.ts";
@@ -29,7 +35,7 @@ import {
 const ONE_SCREEN = { rows: 11, alarms: 2 };
 const ALARM_LINES = 3;
 
-const LABELS: Readonly<Record<Measure, string>> = {
+const LABELS: Readonly<Record<BacktestStatistic, string>> = {
   count: "count",
   median: "median duration",
   total: "total downtime",
@@ -37,9 +43,14 @@ const LABELS: Readonly<Record<Measure, string>> = {
   most: "most down at once",
 };
 
-export function backtestView(scenario: string, log: string, backtest: Backtest, isFull = false): Document {
+export function backtestView(
+  scenario: string,
+  log: string,
+  backtest: BacktestResult,
+  isFull = false,
+): Document {
   const { period, subjects, notes, histories, shortest, withPlanned } = backtest;
-  const [from, until] = [period.from, period.until].map((time) => formatMoment(time).slice(0, 10));
+  const [from, until] = [period.from, period.until].map((time) => formatUtcTime(time).slice(0, 10));
   const limit = isFull ? { rows: Infinity, alarms: Infinity } : ONE_SCREEN;
   const isCrowded = subjects.flatMap(alarmOf).length > 1;
   const shown = mostUrgent(subjects, limit.rows - (isCrowded ? ALARM_LINES : 0));
@@ -54,10 +65,10 @@ export function backtestView(scenario: string, log: string, backtest: Backtest, 
         shown.map((subject) => ({ title: titleOf(subject), rows: subject.figures })),
         [
           ["statistic", ({ measure }) => LABELS[measure]],
-          [numeric(`${formatExactPercent(EXPECTED_COVERAGE)} prediction interval`), predicted],
-          [numeric("observed"), observed],
-          [numeric("p-value"), pValueCell],
-          [numeric(`correction factor (${formatExactPercent(WITHIN_RANGE)}\u00a0CI)`), correction],
+          [numericColumn(`${formatExactPercent(EXPECTED_COVERAGE)} prediction interval`), predicted],
+          [numericColumn("observed"), observed],
+          [numericColumn("p-value"), pValueCell],
+          [numericColumn(`correction factor (${formatExactPercent(RANGE_PROBABILITY)}\u00a0CI)`), correction],
         ],
       ),
       text(
@@ -87,7 +98,7 @@ function mostUrgent(subjects: readonly TestedSubject[], rows: number): TestedSub
   return subjects.filter((subject) => selected.has(subject));
 }
 
-function verdict({ isAlarm, chance }: Backtest): Line {
+function verdict({ isAlarm, chance }: BacktestResult): Line {
   const p = `(overall p-value ${formatPValue(chance)})`;
   return isAlarm
     ? { text: `The log is inconsistent with the model ${p}.`, tone: "bad" }
@@ -113,7 +124,7 @@ function alarmOf(subject: TestedSubject): Line[] {
       : `${titleOf(subject)}, ${LABELS[statistic.measure]}: ${finding}`;
   const ongoing =
     subject.ongoingSince !== undefined && isHigh && isDuration(statistic)
-      ? ` The outage of ${formatMoment(subject.ongoingSince)} has no end; if that is an oversight, add --missing-end unknown.`
+      ? ` The outage of ${formatUtcTime(subject.ongoingSince)} has no end; if that is an oversight, add --missing-end unknown.`
       : "";
   return [{ text: sentences + ongoing, tone: "bad" }];
 }
@@ -133,7 +144,7 @@ function mainCause({ began: { inLog, inModel } }: TestedSubject, isHigh: boolean
 
 /** Suggests an `mtbf` value. No-break spaces keep the YAML on one line, so that it can be copied. */
 function mtbfAdvice(subject: TestedSubject): string {
-  const range = mtbfRange(subject);
+  const range = mtbfRangeYaml(subject);
   const value = range && `mtbf: ${range}`.replaceAll(" ", "\u00a0");
   return `The log suggests ${value ?? `an MTBF above ${durationText(subject.mtbf.lower, 2)}`} for all causes combined.`;
 }
@@ -142,7 +153,7 @@ function mtbfAdvice(subject: TestedSubject): string {
  * Formats the MTBF range estimated from the outage log in scenario syntax, as `{unknown: lower..upper}`.
  * Returns undefined if the log gives no plausible bounds.
  */
-export function mtbfRange({ mtbf: { lower, upper } }: TestedSubject): string | undefined {
+export function mtbfRangeYaml({ mtbf: { lower, upper } }: TestedSubject): string | undefined {
   if (!(lower > 0 && upper <= LIFETIME_MAX)) return undefined;
   return `{unknown: ${durationText(lower, 3)}..${durationText(upper, 3)}}`;
 }
@@ -152,13 +163,13 @@ function isDuration({ measure }: TestedStatistic): boolean {
 }
 
 function observed(statistic: TestedStatistic): string {
-  return isDuration(statistic) ? formatRoughValue(statistic.had, TIME) : formatCount(statistic.had);
+  return isDuration(statistic) ? formatRoughValue(statistic.had, TIME_SCALE) : formatCount(statistic.had);
 }
 
 function predicted(statistic: TestedStatistic): string {
   const { lower, upper, mean } = statistic.expected;
   if (Number.isNaN(mean)) return "-";
-  if (isDuration(statistic)) return formatBoundsRange({ lower, upper, estimate: mean }, TIME);
+  if (isDuration(statistic)) return formatBoundsRange({ lower, upper, estimate: mean }, TIME_SCALE);
   return lower === upper ? formatCount(lower) : `${formatCount(lower)} to ${formatCount(upper)}`;
 }
 
@@ -174,6 +185,7 @@ function pValueCell({ chance, isAlarm, expected }: TestedStatistic): Cell {
  */
 function correction({ factor }: TestedStatistic): string | undefined {
   return (
-    factor && `${formatRoughValue(factor.lower, UNITLESS)}x..${formatRoughValue(factor.upper, UNITLESS)}x`
+    factor &&
+    `${formatRoughValue(factor.lower, UNITLESS_SCALE)}x..${formatRoughValue(factor.upper, UNITLESS_SCALE)}x`
   );
 }

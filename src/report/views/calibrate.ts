@@ -1,18 +1,26 @@
 /** The output of `quorate calibrate`, and the scenario that it writes. */
 
 import type { Calibration } from "../../analysis/calibrate/calibrate.ts";
-import { type FactorRange, factorAt } from "../../analysis/calibrate/posterior.ts";
+import { type FactorRange, factorQuantile } from "../../analysis/calibrate/posterior.ts";
 import type { YearPrediction } from "../../analysis/calibrate/prediction.ts";
 import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
-import { flooredText } from "../../text/format/floored.ts";
+import { flooredDowntimeText } from "../../text/format/floored.ts";
 import { pluralize } from "../../text/format/format.ts";
-import { formatMoment } from "../../text/format/moment.ts";
-import { formatRoughValue, roughChance, TIME, UNITLESS } from "../../text/format/rough.ts";
+import { formatUtcTime } from "../../text/format/moment.ts";
+import { formatRoughValue, roughChance, TIME_SCALE, UNITLESS_SCALE } from "../../text/format/rough.ts";
 import { shellWord } from "../../text/shell-word.ts";
-import { type Document, groupedTable, numeric, quiet, table, text, warn } from "../document/document.ts";
+import {
+  type Document,
+  groupedTable,
+  numericColumn,
+  quiet,
+  table,
+  text,
+  warn,
+} from "../document/document.ts";
 
 function periodText({ period }: Calibration): string {
-  return [period.from, period.until].map((time) => formatMoment(time).slice(0, 10)).join(" to ");
+  return [period.from, period.until].map((time) => formatUtcTime(time).slice(0, 10)).join(" to ");
 }
 
 export function calibrationView(
@@ -27,7 +35,7 @@ export function calibrationView(
       ? "unknown"
       : seconds === 0
         ? "none"
-        : flooredText(seconds, formatRoughValue(seconds, TIME));
+        : flooredDowntimeText(seconds, formatRoughValue(seconds, TIME_SCALE));
   const interval = ({ lower_s, upper_s }: YearPrediction): string =>
     upper_s < DOWNTIME_FLOOR
       ? time(upper_s)
@@ -41,15 +49,18 @@ export function calibrationView(
     title: `Calibration of ${scenario}, ${periodText(calibration)}`,
     blocks: [
       text(
-        `The log counts ${pluralize(outages.observed, planned.expected > 0 ? "unplanned outage" : "outage")}, where the scenario's causes give ${formatRoughValue(outages.expected, UNITLESS)} on average.`,
+        `The log counts ${pluralize(outages.observed, planned.expected > 0 ? "unplanned outage" : "outage")}, where the scenario's causes give ${formatRoughValue(outages.expected, UNITLESS_SCALE)} on average.`,
         plannedSentence(calibration),
       ),
       table("Site factors", rows, [
         ["site factor", ({ label }) => label],
-        [numeric("median"), ({ range }) => `${formatRoughValue(factorAt(range, 0.5), UNITLESS)}x`],
         [
-          numeric("90 % range"),
-          ({ range }) => range.map((bound) => `${formatRoughValue(bound, UNITLESS)}x`).join(" to "),
+          numericColumn("median"),
+          ({ range }) => `${formatRoughValue(factorQuantile(range, 0.5), UNITLESS_SCALE)}x`,
+        ],
+        [
+          numericColumn("90 % range"),
+          ({ range }) => range.map((bound) => `${formatRoughValue(bound, UNITLESS_SCALE)}x`).join(" to "),
         ],
       ]),
       groupedTable(
@@ -65,14 +76,14 @@ export function calibrationView(
         [
           ["service", ({ when }) => when],
           [
-            numeric("per year", "outages"),
-            ({ outages_per_year }) => formatRoughValue(outages_per_year, UNITLESS),
+            numericColumn("per year", "outages"),
+            ({ outages_per_year }) => formatRoughValue(outages_per_year, UNITLESS_SCALE),
           ],
-          [numeric("mean", next), ({ mean_s }) => time(mean_s)],
-          [numeric("median", next), ({ year }) => year && time(year.median_s)],
-          [numeric("90 % prediction interval", next), ({ year }) => year && interval(year)],
+          [numericColumn("mean", next), ({ mean_s }) => time(mean_s)],
+          [numericColumn("median", next), ({ year }) => year && time(year.median_s)],
+          [numericColumn("90 % prediction interval", next), ({ year }) => year && interval(year)],
           [
-            numeric("chance of an SLO breach"),
+            numericColumn("chance of an SLO breach"),
             ({ year }) => year && year.breach_chance !== null && roughChance(year.breach_chance),
           ],
         ],

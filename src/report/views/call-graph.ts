@@ -1,6 +1,6 @@
 /** Prints the calls that an import has inferred, as a tree below each entry point. */
 import type { WrittenService } from "../../import/write/pod-services.ts";
-import { shortened } from "../../text/visible.ts";
+import { escapeAndTruncate } from "../../text/visible.ts";
 import { code, type Section, section, text } from "../document/document.ts";
 
 const LINES_MAX = 40;
@@ -18,7 +18,7 @@ export function callGraphSection(graph: readonly WrittenService[]): Section | un
     if (lines.length > LINES_MAX) return;
     const remark = [...remarks, expanded.has(name) && "as above"].filter(Boolean).join(", ");
     lines.push(
-      indent + shortened(remark ? `${name} (${remark})` : name, Math.max(20, WIDTH - indent.length)),
+      indent + escapeAndTruncate(remark ? `${name} (${remark})` : name, Math.max(20, WIDTH - indent.length)),
     );
     if (expanded.has(name) || !callers.has(name)) return;
     expanded.add(name);

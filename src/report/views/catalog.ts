@@ -1,16 +1,21 @@
 /** The output of `quorate platforms` and `quorate field-data`: built-in values with their sources. */
 
 import type { FieldData } from "../../catalog/field-data/index.ts";
-import type { Choices, Options, Platform, Policies } from "../../catalog/platforms/platform.ts";
+import type {
+  Platform,
+  PlatformMethods,
+  PlatformOptions,
+  PolicyDefaults,
+} from "../../catalog/platforms/platform.ts";
 import { OWNER_AFTER_DESCRIPTION } from "../../catalog/platforms/stretched.ts";
 import {
   type DefaultTree,
   isSourcedDefault,
-  rangeText,
+  plausibleRangeText,
   type SourcedDefault,
 } from "../../catalog/sourced-default.ts";
 import { POLICY_SETTINGS } from "../../scenario/schema/policies.ts";
-import { type Settings, shortText } from "../../scenario/schema/type.ts";
+import { formatValueForDisplay, type Settings } from "../../scenario/schema/type.ts";
 import { type Blocks, type Document, list, section, table, text } from "../document/document.ts";
 
 export function platformsView(platforms: readonly Platform[]): Blocks {
@@ -85,7 +90,7 @@ export function dataSetView({ name, title, citation, says, leavesOut, kinds }: F
 }
 
 /** Returns a section per alternative, such as each recovery method. The first is marked as the default. */
-function choiceSections(choices: Choices, isFull: boolean): Blocks {
+function choiceSections(choices: PlatformMethods, isFull: boolean): Blocks {
   return Object.entries(choices).map(([name, { does, settings = {}, ...policies }], i) =>
     section(
       { title: i === 0 ? `${name} (default)` : name },
@@ -100,17 +105,17 @@ function settingList(entries: readonly string[]): Blocks {
   return section({ title: "Options" }, list(entries));
 }
 
-function parameterList(policies: Policies): Blocks {
+function parameterList(policies: PolicyDefaults): Blocks {
   return section({ title: "Internal parameters" }, list(parameterEntries(policies)));
 }
 
-function optionEntries(options: Options): string[] {
+function optionEntries(options: PlatformOptions): string[] {
   return Object.entries(options).map(([name, { meaning, otherwise, words }]) =>
     entry(name, otherwise, words === undefined ? meaning : `${meaning}. Values: ${words.join(", ")}`),
   );
 }
 
-function parameterEntries(policies: Policies): string[] {
+function parameterEntries(policies: PolicyDefaults): string[] {
   const settings: Readonly<Record<string, Settings>> = POLICY_SETTINGS;
   return Object.entries(policies).flatMap(([policy, defaults]) =>
     Object.entries<SourcedDefault>(defaults).map(([key, sourced]) =>
@@ -128,5 +133,5 @@ function defaultEntries(defaults: DefaultTree, prefix = ""): string[] {
 function entry(key: string, { value, source, isAssumed, range }: SourcedDefault, meaning?: string): string {
   const description =
     meaning === undefined ? "" : `. ${meaning.replace(/^[a-z](?=[a-z-]* )/, (first) => first.toUpperCase())}`;
-  return `${key}: ${shortText(value)}${description}. ${isAssumed ? "Assumption" : "Source"}: ${source}.${range ? ` ${rangeText(range)}.` : ""}`;
+  return `${key}: ${formatValueForDisplay(value)}${description}. ${isAssumed ? "Assumption" : "Source"}: ${source}.${range ? ` ${plausibleRangeText(range)}.` : ""}`;
 }

@@ -2,7 +2,7 @@
 
 import type { ContingencyOutcome } from "../../analysis/contingency/contingency.ts";
 import type { FailureSetPattern } from "../../analysis/contingency/groups.ts";
-import type { ServiceContingencies, WorstCase } from "../../analysis/contingency/record.ts";
+import type { ServiceContingencies, WorstOrderEffect } from "../../analysis/contingency/record.ts";
 import type { Candidate, CandidateKind } from "../../model/injection/contingency.ts";
 import { RECOVERIES } from "../../tables/schemas/recoveries.ts";
 import { CONTINGENCIES } from "../../tables/tables.ts";
@@ -10,7 +10,7 @@ import {
   formatCount,
   formatDuration,
   formatExactPercent,
-  formatWait,
+  formatProgressTime,
   formatWholePercent,
   pluralize,
 } from "../../text/format/format.ts";
@@ -21,7 +21,7 @@ import {
   type Cell,
   type Document,
   groupedTable,
-  numeric,
+  numericColumn,
   quiet,
   section,
   type Tone,
@@ -45,7 +45,7 @@ const NOUNS: Readonly<Record<CandidateKind, string>> = {
 
 const SIZES = ["alone (N-1)", "in pairs (N-2)", "in sets of three (N-3)"];
 
-type CutSetGroup = FailureSetPattern<WorstCase>;
+type CutSetGroup = FailureSetPattern<WorstOrderEffect>;
 
 export function contingencyView(
   outcome: ContingencyOutcome,
@@ -89,7 +89,7 @@ export function contingencyView(
       quiet(sampleNote(outcome)),
       failedStartNote(outcome),
       quiet(
-        `Simulated ${pluralize(finished, "set")} in ${formatWait(timing.wall)} on ${pluralize(timing.workers, "thread")}.`,
+        `Simulated ${pluralize(finished, "set")} in ${formatProgressTime(timing.wall)} on ${pluralize(timing.workers, "thread")}.`,
       ),
       quiet(`All sets that cause an outage: ${folder}/${CONTINGENCIES.file}`),
       recoveries && quiet(`Disaster-recovery table: ${folder}/${RECOVERIES.file}`),
@@ -168,11 +168,14 @@ function summaryTable({ services, degradations }: ContingencyOutcome): Blocks {
   return table("Outcomes by service", rows, [
     ["service", ({ service }) => service],
     ["contingency", ({ size }) => `N-${size}`],
-    [numeric("sets tested"), ({ sets }) => formatCount(sets)],
-    [numeric("sustained outage", span), ({ lost }) => count(lost, "bad")],
-    [numeric("temporary outage", span), ({ interrupted }) => count(interrupted, "warn")],
-    [numeric("no outage", span), ({ sets, lost, interrupted }) => formatCount(sets - lost - interrupted)],
-    [numeric("sets that degrade it"), ({ degraded }) => isAnyDegraded && count(degraded, "warn")],
+    [numericColumn("sets tested"), ({ sets }) => formatCount(sets)],
+    [numericColumn("sustained outage", span), ({ lost }) => count(lost, "bad")],
+    [numericColumn("temporary outage", span), ({ interrupted }) => count(interrupted, "warn")],
+    [
+      numericColumn("no outage", span),
+      ({ sets, lost, interrupted }) => formatCount(sets - lost - interrupted),
+    ],
+    [numericColumn("sets that degrade it"), ({ degraded }) => isAnyDegraded && count(degraded, "warn")],
   ]);
 }
 
@@ -197,16 +200,16 @@ function cutSetSection(
       [
         ["minimal cut set", ({ name }) => name],
         ["contingency", ({ group }) => group && `N-${group.sets[0].parts.length}`],
-        [numeric("placements"), ({ group }) => group && placements && probabilityText(group)],
-        ["recovery time", ({ group }) => group && !group.sets[0].isLost && recoveryTimeText(group)],
+        [numericColumn("placements"), ({ group }) => group && placements && probabilityText(group)],
+        ["recovery time", ({ group }) => group && !group.sets[0].isLost && typicalDowntimeText(group)],
         ["longest", ({ group }) => group && !group.sets[0].isLost && longestText(group)],
       ],
     ),
     table(`Minimal sets that degrade ${service}`, rowsOf(degrading), [
       ["degraded by", ({ name }) => name],
       ["contingency", ({ group }) => group && `N-${group.sets[0].parts.length}`],
-      [numeric("placements"), ({ group }) => group && placements && probabilityText(group)],
-      ["degraded time", ({ group }) => group && recoveryTimeText(group)],
+      [numericColumn("placements"), ({ group }) => group && placements && probabilityText(group)],
+      ["degraded time", ({ group }) => group && typicalDowntimeText(group)],
     ]),
   );
 }
@@ -228,7 +231,7 @@ export function cutSetText({ picks }: CutSetGroup, candidates: readonly Candidat
 /**
  * Formats the range of typical downtimes that a group of cut sets causes: `1 min 30 s` or `1 min to 2 min`.
  */
-export function recoveryTimeText({ sets }: CutSetGroup): string {
+export function typicalDowntimeText({ sets }: CutSetGroup): string {
   const shortest = formatDuration(sets.reduce((least, { typical }) => Math.min(least, typical), Infinity));
   const longest = formatDuration(sets.reduce((most, { typical }) => Math.max(most, typical), 0));
   return shortest === longest ? shortest : `${shortest} to ${longest}`;

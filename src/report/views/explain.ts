@@ -2,7 +2,7 @@
  * The output of `quorate explain`. The cited sources of values are long and repeat often, so they become
  * numbered notes.
  */
-import { rangeText } from "../../catalog/sourced-default.ts";
+import { plausibleRangeText } from "../../catalog/sourced-default.ts";
 import type { ValueWithFixedFlag } from "../../scenario/load/fixed-values.ts";
 import { type Blocks, section, table, text } from "../document/document.ts";
 
@@ -70,7 +70,7 @@ function noteOf(
   const description = isInternal && source && meaning ? `${meaning}. ${label}: ${source}` : source || meaning;
   return [
     description,
-    range && rangeText(range),
+    range && plausibleRangeText(range),
     standsFor && `Resolves to ${standsFor}`,
     setWith && `Set it with ${setWith}`,
   ]

@@ -6,9 +6,9 @@
 import type { Result, ServiceEstimates } from "../../metrics/estimates/result.ts";
 import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import type { Estimate } from "../../text/format/estimate.ts";
-import { flooredText } from "../../text/format/floored.ts";
+import { flooredDowntimeText } from "../../text/format/floored.ts";
 import { formatAvailability, formatDurationInterval } from "../../text/format/format.ts";
-import { formatBoundsRange, formatRoughValue, roughEstimate, TIME } from "../../text/format/rough.ts";
+import { formatBoundsRange, formatRoughValue, roughEstimate, TIME_SCALE } from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
 import { type Blocks, type Cell, withExactCells } from "../document/document.ts";
 
@@ -18,30 +18,38 @@ const ABOVE_FLOOR = `> ${Math.floor(1e8 * (1 - DOWNTIME_FLOOR / YEAR)) / 1e6} %`
  * Applies the floor to a downtime per year, or to a change in it. Returns a bound such as `< 1 s` if the
  * value is below the floor and `keepsDigits` is false. Otherwise returns `exact`, the fully formatted cell.
  */
-export function flooredTime({ estimate, lower, upper }: Estimate, exact: Cell, keepsDigits = false): Cell {
+export function flooredDowntime(
+  { estimate, lower, upper }: Estimate,
+  exact: Cell,
+  keepsDigits = false,
+): Cell {
   const most = Math.max(-lower, upper);
-  const text = flooredText(estimate, exact.estimate);
+  const text = flooredDowntimeText(estimate, exact.estimate);
   if (keepsDigits || text === exact.estimate || (estimate === 0 && most >= DOWNTIME_FLOOR)) return exact;
   const interval =
-    exact.interval !== "" && most >= DOWNTIME_FLOOR ? `up to ${formatRoughValue(most, TIME)}` : "";
+    exact.interval !== "" && most >= DOWNTIME_FLOOR ? `up to ${formatRoughValue(most, TIME_SCALE)}` : "";
   return { estimate: text, interval, exact };
 }
 
 /** Formats a downtime per year with its interval. */
-export function yearlyTime(downtime: Estimate, keepsDigits: boolean): Cell {
-  return flooredTime(downtime, formatDurationInterval(downtime), keepsDigits);
+export function yearlyDowntimeCell(downtime: Estimate, keepsDigits: boolean): Cell {
+  return flooredDowntime(downtime, formatDurationInterval(downtime), keepsDigits);
 }
 
 /** Formats a downtime per year without its interval. */
 export function briefYearlyDowntime(downtime: Estimate, keepsDigits = false): Cell {
-  return flooredTime(downtime, { estimate: roughEstimate(downtime, TIME), interval: "" }, keepsDigits);
+  return flooredDowntime(
+    downtime,
+    { estimate: roughEstimate(downtime, TIME_SCALE), interval: "" },
+    keepsDigits,
+  );
 }
 
 /** Formats a range of downtime per year. */
 export function flooredRange(range: Estimate, keepsDigits: boolean): Cell {
-  const exact = { estimate: formatBoundsRange(range, TIME), interval: "" };
+  const exact = { estimate: formatBoundsRange(range, TIME_SCALE), interval: "" };
   if (keepsDigits || range.lower >= DOWNTIME_FLOOR) return exact;
-  const estimate = flooredText(range.upper, `up to ${formatRoughValue(range.upper, TIME)}`);
+  const estimate = flooredDowntimeText(range.upper, `up to ${formatRoughValue(range.upper, TIME_SCALE)}`);
   return { estimate, interval: "", exact };
 }
 

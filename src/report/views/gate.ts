@@ -6,13 +6,13 @@ import type { Result } from "../../metrics/estimates/result.ts";
 import type { GateRequest } from "../../runner/checkpoints/request.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import { TIME } from "../../text/format/rough.ts";
+import { TIME_SCALE } from "../../text/format/rough.ts";
 import { shellWord } from "../../text/shell-word.ts";
 import {
   type Blocks,
   type Document,
   list,
-  numeric,
+  numericColumn,
   quiet,
   section,
   table,
@@ -22,8 +22,8 @@ import {
 import { changeCell } from "./compare/change.ts";
 import { costTable } from "./compare/costs.ts";
 import { type ComparedRuns, differencesInMetric, leadingMetric } from "./compare/variant-pairs.ts";
-import { flooredTime, hasSloBelowDowntimeFloor, withRequestedDigits } from "./floor.ts";
-import { truncated } from "./import.ts";
+import { flooredDowntime, hasSloBelowDowntimeFloor, withRequestedDigits } from "./floor.ts";
+import { truncateWithCount } from "./import.ts";
 import { importGapsLine, importGapsSection } from "./import-gaps.ts";
 import {
   briefDowntimeCell,
@@ -50,13 +50,13 @@ export function gateView(request: GateRequest, result: GateResult, isFull = fals
   const title = `${file} ${failures.length > 0 ? "fails" : "passes"} the check against ${against}`;
   const most = isFull ? Infinity : ROWS_MAX;
   const reasons = text(
-    ...truncated(
+    ...truncateWithCount(
       failures.map((clause) => `Failed: ${clause}.`),
       most,
       "failures",
     ).map((line) => ({ text: line, tone: "bad" as const })),
   );
-  const edits = section({ title: "What changed" }, list(truncated(changes, most, "changes")));
+  const edits = section({ title: "What changed" }, list(truncateWithCount(changes, most, "changes")));
   if (runs.length === 0) return { title, blocks: [reasons ?? text("The scenario has not changed."), edits] };
   const [after, before] = runs.toReversed();
   const rows = leadingServices(after)
@@ -70,15 +70,15 @@ export function gateView(request: GateRequest, result: GateResult, isFull = fals
     .sort((a, b) => b.size - a.size);
   const effects = table("Downtime per year", rows.slice(0, most), [
     ["service", ({ service }) => nameCell(after, service)],
-    [numeric("before"), ({ old }) => old && briefDowntimeCell(old)],
-    [numeric("after"), ({ service }) => briefDowntimeCell(service)],
+    [numericColumn("before"), ({ old }) => old && briefDowntimeCell(old)],
+    [numericColumn("after"), ({ service }) => briefDowntimeCell(service)],
     [
-      numeric(withConfidenceLevel("change", after.run)),
+      numericColumn(withConfidenceLevel("change", after.run)),
       ({ service, pairs }) => {
-        const cell = changeCell(pairs, after.run.scenario.name, TIME);
+        const cell = changeCell(pairs, after.run.scenario.name, TIME_SCALE);
         return (
           cell &&
-          flooredTime(pairs[0], cell, hasSloBelowDowntimeFloor(service) || pairs[0].verdict === "alike")
+          flooredDowntime(pairs[0], cell, hasSloBelowDowntimeFloor(service) || pairs[0].verdict === "alike")
         );
       },
     ],
@@ -126,7 +126,7 @@ function remarks(
   const listed = (names: readonly string[]): string => nameList(names, most, " and ");
   return text(
     runs.length === 1 && warn(`The scenario is not in ${against}, so only its SLOs were checked.`),
-    ...truncated(
+    ...truncateWithCount(
       match.renamed.map(({ from, to }) => `${to} is compared with its former name, ${from}.`),
       most,
       "renames",
@@ -153,8 +153,8 @@ function lossTable(expected: readonly Difference[], { run }: Result, most: numbe
   return table("Data lost per year", rows.slice(0, most), [
     ["service", ({ service }) => service],
     [
-      numeric(withConfidenceLevel("change in lost writes", run)),
-      (row) => changeCell([row], row.variant, TIME),
+      numericColumn(withConfidenceLevel("change in lost writes", run)),
+      (row) => changeCell([row], row.variant, TIME_SCALE),
     ],
   ]);
 }

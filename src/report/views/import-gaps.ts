@@ -2,7 +2,7 @@
  * Shows the gaps of an import alongside a command's results, either as a one-line summary or as a full
  * section.
  */
-import { shortened } from "../../text/visible.ts";
+import { escapeAndTruncate } from "../../text/visible.ts";
 import { kindOf, type Warning } from "../../warnings/warning.ts";
 import {
   type Document,
@@ -41,7 +41,7 @@ function gapsAmong(warnings: readonly Warning[], services?: readonly string[]): 
  * stores.
  */
 function labelOf({ figures: { gap, objects } }: Warning): string {
-  return gap === "unreached-stores" ? `${gap} (${shortened(String(objects), 18)})` : String(gap);
+  return gap === "unreached-stores" ? `${gap} (${escapeAndTruncate(String(objects), 18)})` : String(gap);
 }
 
 /**

@@ -3,7 +3,7 @@ import type { Difference } from "../../analysis/compare/comparison.ts";
 import type { Estate } from "../../import/write/estate.ts";
 import { formatDurationChange } from "../../text/format/format.ts";
 import { joined } from "../../text/format/joined.ts";
-import { formatRoughValue, joinEstimateAndInterval, TIME } from "../../text/format/rough.ts";
+import { formatRoughValue, joinEstimateAndInterval, TIME_SCALE } from "../../text/format/rough.ts";
 import { type Blocks, code, list, section, text, warn } from "../document/document.ts";
 import { callGraphSection } from "./call-graph.ts";
 
@@ -42,7 +42,11 @@ export function importView({
   comparison,
   next,
 }: ImportResult): Blocks {
-  const shownWarnings = truncated(warnings, WARNINGS_MAX, "warnings (run quorate validate to list them)");
+  const shownWarnings = truncateWithCount(
+    warnings,
+    WARNINGS_MAX,
+    "warnings (run quorate validate to list them)",
+  );
   return [
     comparison && comparisonBlocks(comparison),
     text(
@@ -57,7 +61,7 @@ export function importView({
 }
 
 /** Replaces the items after the first `limit` with their count, unless that would hide only one item. */
-export function truncated(items: readonly string[], limit: number, noun: string): readonly string[] {
+export function truncateWithCount(items: readonly string[], limit: number, noun: string): readonly string[] {
   if (items.length <= limit + 1) return items;
   return [...items.slice(0, limit), `${items.length - limit} more ${noun}.`];
 }
@@ -65,7 +69,10 @@ export function truncated(items: readonly string[], limit: number, noun: string)
 function comparisonBlocks({ changes, differences, failures }: ImportComparison): Blocks {
   if (changes.length === 0) return text("Nothing has changed since the last import.");
   return [
-    section({ title: "Changes since the last import" }, list(truncated(changes, CHANGES_MAX, "changes"))),
+    section(
+      { title: "Changes since the last import" },
+      list(truncateWithCount(changes, CHANGES_MAX, "changes")),
+    ),
     section({ title: "Change in expected downtime per year (95 % CI)" }, list(downtimeItems(differences))),
     failures.length > 0 && text({ text: `Check failed: ${joined(failures)}.`, tone: "bad" }),
   ];
@@ -84,11 +91,12 @@ function downtimeItems(differences: readonly Difference[]): string[] {
   );
   const others = differences.filter((difference) => !significant.includes(difference));
   const bound = Math.max(0, ...others.flatMap(({ lower, upper }) => [-lower, upper]));
-  const within = bound > 0 && Number.isFinite(bound) ? ` (within ±${formatRoughValue(bound, TIME)})` : "";
+  const within =
+    bound > 0 && Number.isFinite(bound) ? ` (within ±${formatRoughValue(bound, TIME_SCALE)})` : "";
   const services = significant.length > 0 ? "the other services" : "any service";
   const subject = others.length === 1 ? others[0].service : services;
   return [
-    ...truncated(items, SERVICES_MAX, "services differ significantly"),
+    ...truncateWithCount(items, SERVICES_MAX, "services differ significantly"),
     ...(others.length === 0 ? [] : [`No significant difference for ${subject}${within}.`]),
   ];
 }

@@ -4,7 +4,11 @@ import { shellWord } from "../../text/shell-word.ts";
 import { type Blocks, code, table, text } from "../document/document.ts";
 
 /** Reports a new scenario `file`. `notes` describe what was written; `commands` are the ones to try next. */
-export function createdView(file: string, notes: readonly string[], commands: readonly string[]): Blocks {
+export function createdScenarioView(
+  file: string,
+  notes: readonly string[],
+  commands: readonly string[],
+): Blocks {
   const lines = commands.map((command) => `quorate ${command} ${shellWord(file)}`);
   return [text(...notes), text("Next steps:"), code(lines.join("\n"))];
 }

@@ -3,8 +3,8 @@ import { labeledMetrics, type MetricCatalog } from "../../metrics/definitions/me
 import { SERVICE_METRICS } from "../../metrics/definitions/service/index.ts";
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import type { Interval } from "../../statistics/interval.ts";
-import { type Cell, type ColumnOf, numeric } from "../document/document.ts";
-import { flooredAvailability, flooredNines, flooredTime, hasSloBelowDowntimeFloor } from "./floor.ts";
+import { type Cell, type ColumnOf, numericColumn } from "../document/document.ts";
+import { flooredAvailability, flooredDowntime, flooredNines, hasSloBelowDowntimeFloor } from "./floor.ts";
 
 export interface LabeledCell {
   readonly label: string;
@@ -29,7 +29,7 @@ function floored(name: string, value: Interval, exact: Cell, { thresholds = [] }
       return flooredAvailability(value, false, exact);
     case "downtime_per_year":
     case "mean_downtime_per_year":
-      return flooredTime(value, exact);
+      return flooredDowntime(value, exact);
     case "nines":
       return flooredNines(value, exact);
     default:
@@ -40,7 +40,7 @@ function floored(name: string, value: Interval, exact: Cell, { thresholds = [] }
 /** Returns a table column for each labeled metric in `catalogue`. */
 export function metricColumns(catalogue: MetricCatalog<never>): ColumnOf<HasMetrics>[] {
   return labeledMetrics(catalogue, "page").map(({ name, label, format, unit }) => [
-    numeric(label),
+    numericColumn(label),
     (row) => {
       const value = row.metrics[name];
       return value && floored(name, value, format(value, unit), row);
@@ -63,6 +63,6 @@ export function serviceMetrics(service: ServiceEstimates, where: "alone" | "page
 export function labeledColumns(label: string, value: string): ColumnOf<LabeledCell>[] {
   return [
     [label, (row) => row.label],
-    [numeric(value), ({ cell }) => cell],
+    [numericColumn(value), ({ cell }) => cell],
   ];
 }

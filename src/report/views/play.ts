@@ -13,12 +13,12 @@ const IMPACTS_MAX = 8;
 /** Summarizes the playground that was written to `file`. `time` is the time of `snapshot`, in seconds. */
 export function playView(file: string, snapshot: SiteSnapshot, time: number): Blocks {
   const state = stateText(snapshot);
-  const impacts = impactLines(snapshot);
+  const impacts = blastRadiusLines(snapshot);
   return text(
     (time > 0 || state !== "") && `State at ${formatDayTime(time)}. ${state || "All components are up."}`,
     ...impacts.slice(0, IMPACTS_MAX),
     impacts.length > IMPACTS_MAX && "The playground shows the impact of the other components.",
-    impactRemark(snapshot),
+    blastRadiusCaveat(snapshot),
     quiet(`Playground (one offline HTML file): ${file}`),
   );
 }
@@ -31,7 +31,7 @@ export function stateText({ plan, moment }: SiteSnapshot): string {
 }
 
 /** Describes the outages that the failure of a single host or failure domain would cause. */
-export function impactLines({ plan, blastRadii }: SiteSnapshot): Line[] {
+export function blastRadiusLines({ plan, blastRadii }: SiteSnapshot): Line[] {
   return blastRadiusSentences(plan, blastRadii).map(({ text, lasts }) => ({
     text,
     tone: lasts ? "bad" : "warn",
@@ -42,8 +42,8 @@ export function impactLines({ plan, blastRadii }: SiteSnapshot): Line[] {
  * Returns a note if some single failures were not tested, if no single failure adds downtime, or if the
  * initial placement is random.
  */
-export function impactRemark(snapshot: SiteSnapshot): string | undefined {
+export function blastRadiusCaveat(snapshot: SiteSnapshot): string | undefined {
   const none = "No single failure of a host or failure domain adds 10 s or more of downtime within 1 h.";
-  const remark = untestedNote(snapshot) || (impactLines(snapshot).length === 0 ? none : "");
+  const remark = untestedNote(snapshot) || (blastRadiusLines(snapshot).length === 0 ? none : "");
   return `${remark} ${placementNote(snapshot)}`.trim() || undefined;
 }

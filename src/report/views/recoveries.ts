@@ -1,15 +1,19 @@
 /** The disaster-recovery table of `quorate contingency`, with a group of rows for each loss. */
 
-import { type Recovery, type RecoveryTable, strictestLimit } from "../../analysis/contingency/recoveries.ts";
+import {
+  type DisasterRecoveryRow,
+  type RecoveryTable,
+  strictestRecoveryObjective,
+} from "../../analysis/contingency/recoveries.ts";
 import { partsOfStoredLoss } from "../../compat/storage/stored-phrases.ts";
-import { RECOVERY_MAX } from "../../engine/failure-tests/disaster-test.ts";
+import { RECOVERY_TIME_LIMIT } from "../../engine/failure-tests/disaster-test.ts";
 import type { ContingencyTimes } from "../../model/injection/contingency.ts";
 import type { DisasterCase } from "../../model/injection/disaster-cases.ts";
 import type { Service } from "../../model/services.ts";
 import { formatDuration, formatWholePercent, pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { formatRecoveryLimit } from "../../text/format/objective.ts";
-import { formatRoughValue, TIME } from "../../text/format/rough.ts";
+import { formatRoughValue, TIME_SCALE } from "../../text/format/rough.ts";
 import {
   type Blocks,
   type Cell,
@@ -66,10 +70,10 @@ export function recoverySection(table: RecoveryTable, times: ContingencyTimes): 
  * `COMPARED_WITH` lists only the services that fare worse than in its reference case.
  */
 function groupsOf(
-  rows: readonly Recovery[],
+  rows: readonly DisasterRecoveryRow[],
   services: readonly Service[],
   duration: number,
-): RowGroup<Recovery>[] {
+): RowGroup<DisasterRecoveryRow>[] {
   const byCase = new Map(grouped(rows, (row) => row.case));
   return [...byCase].map(([each, all]) => {
     const base = COMPARED_WITH[each];
@@ -83,7 +87,7 @@ function groupsOf(
   });
 }
 
-function titleOf({ loss, case: each }: Recovery, duration: number): string {
+function titleOf({ loss, case: each }: DisasterRecoveryRow, duration: number): string {
   const [is, returns] = partsOfStoredLoss(loss).length > 1 ? ["are", "return"] : ["is", "returns"];
   return {
     down: `${loss} ${is} down`,
@@ -94,7 +98,7 @@ function titleOf({ loss, case: each }: Recovery, duration: number): string {
   }[each];
 }
 
-function isAffected({ outage_share, data_loss_share }: Recovery): boolean {
+function isAffected({ outage_share, data_loss_share }: DisasterRecoveryRow): boolean {
   return outage_share > 0 || data_loss_share > 0;
 }
 
@@ -102,7 +106,7 @@ function isAffected({ outage_share, data_loss_share }: Recovery): boolean {
  * Returns whether `row` is clearly worse than `base`, the same service's row in the reference case. Returns
  * true if `base` is undefined.
  */
-function isWorse(row: Recovery, base: Recovery | undefined): boolean {
+function isWorse(row: DisasterRecoveryRow, base: DisasterRecoveryRow | undefined): boolean {
   if (base === undefined) return true;
   const times = ["recovery_median_s", "recovery_max_s", "data_loss_median_s", "data_loss_max_s"] as const;
   const shares = ["people_share", "rto_breach_share", "rpo_breach_share"] as const;
@@ -113,11 +117,14 @@ function isWorse(row: Recovery, base: Recovery | undefined): boolean {
 }
 
 /** Replaces the rows of each set of identical services by one row with the worst value of each figure. */
-function worstOfSets(rows: readonly Recovery[], services: readonly Service[]): Recovery[] {
+function worstOfSets(
+  rows: readonly DisasterRecoveryRow[],
+  services: readonly Service[],
+): DisasterRecoveryRow[] {
   const setOf = new Map(services.map(({ name, oneOf = name }) => [name, oneOf]));
-  const worseOf = (a: Recovery, b: Recovery): Recovery => {
+  const worseOf = (a: DisasterRecoveryRow, b: DisasterRecoveryRow): DisasterRecoveryRow => {
     const higher = Object.entries(b).filter(
-      ([key, value]) => typeof value === "number" && value > Number(a[key as keyof Recovery]),
+      ([key, value]) => typeof value === "number" && value > Number(a[key as keyof DisasterRecoveryRow]),
     );
     return { ...a, ...Object.fromEntries(higher) };
   };
@@ -129,7 +136,7 @@ function worstOfSets(rows: readonly Recovery[], services: readonly Service[]): R
 }
 
 /** Returns one row for all the services that a loss does not affect. */
-function asOneRow(spared: readonly Recovery[], isAll: boolean): readonly Recovery[] {
+function asOneRow(spared: readonly DisasterRecoveryRow[], isAll: boolean): readonly DisasterRecoveryRow[] {
   if (spared.length < 2) return spared;
   const example = spared.find(({ data_loss_share }) => data_loss_share === 0) ?? spared[0];
   return [{ ...example, service: isAll ? "all services" : `${spared.length} others` }];
@@ -144,31 +151,31 @@ function typicalAndWorst(typical: string, worst: string): Cell {
   return { estimate: typical, interval: worst === typical ? "" : worst };
 }
 
-function recoveryCell(row: Recovery): Cell | undefined {
+function recoveryCell(row: DisasterRecoveryRow): Cell | undefined {
   const { outage_share, unrecovered_share, recovery_median_s, recovery_max_s } = row;
   if (outage_share === 0) return undefined;
-  const endless = isAfterRepair(row) ? `over ${formatDuration(RECOVERY_MAX)}` : "never";
-  const time = (seconds: number) => (seconds === Infinity ? endless : formatRoughValue(seconds, TIME));
+  const endless = isAfterRepair(row) ? `over ${formatDuration(RECOVERY_TIME_LIMIT)}` : "never";
+  const time = (seconds: number) => (seconds === Infinity ? endless : formatRoughValue(seconds, TIME_SCALE));
   const cell = typicalAndWorst(time(recovery_median_s), time(recovery_max_s));
   return unrecovered_share > 0 || row.rto_breach_share > 0 ? { ...cell, tone: "bad" } : cell;
 }
 
-function isAfterRepair(row: Recovery): boolean {
+function isAfterRepair(row: DisasterRecoveryRow): boolean {
   return row.case === "returned" || row.case === "rebuilt";
 }
 
-function dataLossCell(row: Recovery): Cell | undefined {
+function dataLossCell(row: DisasterRecoveryRow): Cell | undefined {
   const { data_loss_share, data_loss_median_s, data_loss_max_s, rpo_breach_share } = row;
   // After a repair, the cell stays blank instead of saying "none", which would seem to contradict the data
   // loss in the row of the original failure.
   if (Number.isNaN(data_loss_share) || (data_loss_share === 0 && isAfterRepair(row))) return undefined;
   const time = (seconds: number) =>
-    seconds === 0 ? "none" : seconds === Infinity ? "all" : formatRoughValue(seconds, TIME);
+    seconds === 0 ? "none" : seconds === Infinity ? "all" : formatRoughValue(seconds, TIME_SCALE);
   const cell = typicalAndWorst(time(data_loss_median_s), time(data_loss_max_s));
   return rpo_breach_share > 0 ? { ...cell, tone: "bad" } : cell;
 }
 
-function peopleCell(row: Recovery): string | undefined {
+function peopleCell(row: DisasterRecoveryRow): string | undefined {
   const { outage_share, unrecovered_share, people_share } = row;
   if (outage_share === 0) return undefined;
   if (unrecovered_share === outage_share) return "to repair";
@@ -190,7 +197,7 @@ function breachesIn({ rows, services }: RecoveryTable, duration: number): string
         .flatMap((member) => rowsOf.get(member.name) ?? [])
         .filter((row) => row[`${kind}_breach_share`] > 0);
       if (breaches.length === 0) return [];
-      const limit = formatRecoveryLimit(strictestLimit(members[0], kind));
+      const limit = formatRecoveryLimit(strictestRecoveryObjective(members[0], kind));
       const events = grouped(breaches, ({ loss }) => loss).map(([, [first]]) => titleOf(first, duration));
       return `${name} can exceed its ${kind.toUpperCase()} of ${limit} if ${anyOf(events)}.`;
     }),
@@ -206,7 +213,7 @@ function anyOf(events: readonly string[]): string {
 
 function notesOn(
   { replications, isSpread, services }: RecoveryTable,
-  shown: readonly Recovery[],
+  shown: readonly DisasterRecoveryRow[],
   { at }: ContingencyTimes,
 ): string[] {
   const when = isSpread ? "at different times of the week" : `${formatDuration(at)} after Monday 00:00`;

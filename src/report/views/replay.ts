@@ -2,7 +2,7 @@
 
 import { EVENTS_MAX, type IncidentEvents, type ReplaySelection } from "../../analysis/replay/selection.ts";
 import type { Model } from "../../model/model.ts";
-import { FAILED_EVACUATIONS } from "../../runner/replay/failed-evacuations.ts";
+import { FAILED_EVACUATION_REASONS } from "../../runner/replay/failed-evacuations.ts";
 import type { ReplayedIncident, ReplayedOutage, ReplayOverview } from "../../runner/replay/replay.ts";
 import { causeDisplayName } from "../../text/format/cause-name.ts";
 import { formatDayMinute, formatDayTime } from "../../text/format/day-time.ts";
@@ -15,7 +15,7 @@ import {
   type Blocks,
   type Cell,
   type Document,
-  numeric,
+  numericColumn,
   quiet,
   table,
   text,
@@ -36,7 +36,7 @@ const LATE_EVENT = 3600;
 const GAP = "  ";
 
 /** The warning and notes that are printed with a replay. */
-export interface Remarks {
+export interface ReplayRemarks {
   /** A warning to print below the title. */
   readonly warning?: string;
   /** Notes to print at the end of the output. */
@@ -50,7 +50,7 @@ export interface Remarks {
 export function replayText(
   model: Model,
   selection: ReplaySelection,
-  remarks: Remarks,
+  remarks: ReplayRemarks,
   style: Appearance,
 ): string {
   const { warning, notes } = remarks;
@@ -99,7 +99,10 @@ function outageTable({ outages, overview }: ReplaySelection): Blocks {
         ["incident", ({ incident }) => (incident === undefined ? "none" : `#${incident.incident}`)],
         ["start", ({ caused }) => formatDayMinute(caused[0].start)],
         ["root cause", ({ incident }) => incident && rootCause(incident)],
-        [numeric("outages"), ({ caused }) => outages.length > rows.length && formatCount(caused.length)],
+        [
+          numericColumn("outages"),
+          ({ caused }) => outages.length > rows.length && formatCount(caused.length),
+        ],
         ["longest outage", ({ caused }) => outageCell(longestOf(caused))],
       ],
       { hasTitle: true },
@@ -207,8 +210,8 @@ function lastToRecover(
 
 /** Says why the platform has given up on the instances of an incident, if it has. */
 function failedEvacuations({ events = [] }: Partial<IncidentEvents> = {}): string {
-  const failures = events.filter(({ event }) => event in FAILED_EVACUATIONS);
-  return [...new Set(failures.map(({ event }) => FAILED_EVACUATIONS[event]))].join("; ");
+  const failures = events.filter(({ event }) => event in FAILED_EVACUATION_REASONS);
+  return [...new Set(failures.map(({ event }) => FAILED_EVACUATION_REASONS[event]))].join("; ");
 }
 
 /** Lists what an incident took down, such as `1 host, 4 instances, api (down for 8 min)`, if anything. */

@@ -5,13 +5,13 @@
 import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import type { RunManifest } from "../../metrics/estimates/manifest.ts";
 import type { Result, ServiceEstimates, ServiceResult } from "../../metrics/estimates/result.ts";
-import { hasParameterUncertainty } from "../../metrics/estimates/verdict-reason.ts";
+import { isParameterUncertaintyDominant } from "../../metrics/estimates/verdict-reason.ts";
 import { formatPrecision, precisionReached } from "../../runner/precision.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
 import {
   type Estimate,
-  formatAvailabilityWith,
+  formatAvailabilityWithSuffix,
   formatDuration,
   formatExactPercent,
 } from "../../text/format/format.ts";
@@ -19,7 +19,7 @@ import {
   formatRoughInterval,
   formatRoughValue,
   joinEstimateAndInterval,
-  TIME,
+  TIME_SCALE,
 } from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
 import { drawIntervals } from "../charts/index.ts";
@@ -27,7 +27,7 @@ import { type Cell, type Figure, figure, type Line, quiet } from "../document/do
 import {
   briefYearlyDowntime,
   flooredAvailability,
-  flooredTime,
+  flooredDowntime,
   hasSloBelowDowntimeFloor,
   isBelowFloor,
 } from "./floor.ts";
@@ -86,7 +86,7 @@ export function availabilityCell(service: ServiceEstimates): Cell {
   return flooredAvailability(
     availability,
     hasSloBelowDowntimeFloor(service),
-    formatAvailabilityWith(availability, ""),
+    formatAvailabilityWithSuffix(availability, ""),
   );
 }
 
@@ -97,9 +97,9 @@ export function downtimeCell(
 ): Cell {
   const exact =
     downtime.estimate === 0
-      ? { estimate: `< ${formatRoughValue(downtime.upper, TIME)}`, interval: "" }
-      : formatRoughInterval(downtime, TIME);
-  return flooredTime(downtime, exact, hasSloBelowDowntimeFloor(service));
+      ? { estimate: `< ${formatRoughValue(downtime.upper, TIME_SCALE)}`, interval: "" }
+      : formatRoughInterval(downtime, TIME_SCALE);
+  return flooredDowntime(downtime, exact, hasSloBelowDowntimeFloor(service));
 }
 
 /** Formats a service's downtime per year like `downtimeCell`, but without an interval. */
@@ -119,7 +119,7 @@ export const DEGRADED_SHOWN_MIN = 1;
 export function degradedCell({ metrics }: ServiceEstimates): Cell | undefined {
   const { degraded_per_year: degraded } = metrics;
   return degraded && degraded.estimate >= DEGRADED_SHOWN_MIN
-    ? formatRoughInterval(degraded, TIME)
+    ? formatRoughInterval(degraded, TIME_SCALE)
     : undefined;
 }
 
@@ -129,7 +129,7 @@ export function metricsOnlyLine({ run }: Result): Line | undefined {
   );
 }
 
-export const SCRIPT_NOTE =
+export const SCRIPTED_FAULTS_NOTE =
   "Only scripted faults were injected, so this shows their impact, not their frequency.";
 
 /**
@@ -150,7 +150,7 @@ function scriptTotalCell(service: ServiceEstimates, { estimate, lower, upper }: 
   const [mean, ...bounds] = [estimate, lower, upper].map((value) =>
     formatDuration((value * service.observed) / YEAR),
   );
-  const interval = hasParameterUncertainty(service) ? bounds.join(" … ") : "";
+  const interval = isParameterUncertaintyDominant(service) ? bounds.join(" … ") : "";
   return { estimate: estimate === 0 ? "none" : mean, interval };
 }
 
@@ -204,7 +204,7 @@ export function availabilityFigure(
 }
 
 /** Formats an estimated quantile of yearly availability as downtime per year, or "none" if that is zero. */
-export function quantileText(availability: Interval | undefined): Cell | string | undefined {
+export function downtimeQuantileCell(availability: Interval | undefined): Cell | string | undefined {
   if (availability === undefined) return undefined;
   if (availability.estimate === 1) return "none";
   return briefYearlyDowntime(scaleInterval(complementInterval(availability), YEAR));

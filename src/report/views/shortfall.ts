@@ -3,7 +3,7 @@ import type { RunManifest } from "../../metrics/estimates/manifest.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
 import { DEFAULT_PRECISION_GOAL, formatPrecision } from "../../runner/precision.ts";
 import { sum } from "../../statistics/sum.ts";
-import { formatCount, formatWait } from "../../text/format/format.ts";
+import { formatCount, formatProgressTime } from "../../text/format/format.ts";
 import { shellWord } from "../../text/shell-word.ts";
 import type { WarningCode } from "../../warnings/catalog.ts";
 import type { Warning } from "../../warnings/warning.ts";
@@ -138,7 +138,7 @@ function remedyText({ precision, replications, effort = 0, seconds }: Shortfall,
   if (replications > REPLICATIONS_MAX) return ` ${goal} needs more replications than a run can have.`;
   const time =
     isTimed && seconds !== undefined
-      ? `${formatWait(Math.max(1, Number(seconds.toPrecision(2))))} more`
+      ? `${formatProgressTime(Math.max(1, Number(seconds.toPrecision(2))))} more`
       : `${Number((1 + effort).toPrecision(2)).toLocaleString("en-US")} times the simulation time`;
   return ` ${goal} needs about ${formatCount(replications)} replications (${time}).`;
 }

@@ -3,14 +3,14 @@
 import { type DefaultRate, isSoftwareSetting } from "../../scenario/load/default-rates.ts";
 import { parsePath } from "../../scenario/paths.ts";
 import { formatCount, pluralize } from "../../text/format/format.ts";
-import type { Capacity, HostLoss } from "../../warnings/capacity.ts";
+import type { ClusterCapacityAndDemand, HostLoss } from "../../warnings/capacity.ts";
 import { type Warning, warningLine } from "../../warnings/warning.ts";
-import { type Document, numeric, type TableBlock, table, text, warn } from "../document/document.ts";
+import { type Document, numericColumn, type TableBlock, table, text, warn } from "../document/document.ts";
 import { isAboutImport, withImportGaps } from "./import-gaps.ts";
 import { mergedWarning, similarWarnings } from "./merged-warnings.ts";
 
 /** The capacity of a cluster. `without` describes the effect of losing its largest host. */
-type ClusterCapacity = Capacity & { readonly without?: HostLoss };
+type ClusterCapacity = ClusterCapacityAndDemand & { readonly without?: HostLoss };
 
 export interface ValidScenario {
   readonly file: string;
@@ -118,17 +118,17 @@ function capacityTable(clusters: readonly ClusterCapacity[]): TableBlock | undef
   const [available, requested] = ["available to instances", "requested"];
   return table("Capacity", clusters, [
     ["cluster (platform)", ({ name, platform }) => `${name} (${platform})`],
-    [numeric("hosts", available), ({ hosts }) => formatCount(hosts)],
-    [numeric("cores", available), ({ cores }) => rounded(cores)],
+    [numericColumn("hosts", available), ({ hosts }) => formatCount(hosts)],
+    [numericColumn("cores", available), ({ cores }) => rounded(cores)],
     [
-      numeric("memory", available),
+      numericColumn("memory", available),
       ({ memory_bytes: bytes }) => ({
         estimate: gigabytes(bytes),
         interval: `${rounded(bytes / 2 ** 30)} GiB`,
       }),
     ],
-    [numeric("vCPUs", requested), ({ asked_vcpus: vcpus }) => vcpus > 0 && rounded(vcpus)],
-    [numeric("memory", requested), ({ asked_memory_bytes: bytes }) => bytes > 0 && gigabytes(bytes)],
+    [numericColumn("vCPUs", requested), ({ asked_vcpus: vcpus }) => vcpus > 0 && rounded(vcpus)],
+    [numericColumn("memory", requested), ({ asked_memory_bytes: bytes }) => bytes > 0 && gigabytes(bytes)],
   ]);
 }
 

@@ -1,7 +1,7 @@
 /** The wording of SLO verdicts, for every output. */
 
 import type { SloVerdict } from "../../metrics/definitions/service/objective.ts";
-import { overallVerdict, type Threshold } from "../../metrics/definitions/service/thresholds.ts";
+import { overallVerdict, type SloWithVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import {
   hasReversibleVerdict,
@@ -28,12 +28,12 @@ import {
   formatWindow,
 } from "../../text/format/objective.ts";
 import {
-  CHANCE_MIN,
-  chanceOrBound,
+  DECIMAL_CHANCE_MIN,
+  formatChanceOrBound,
   formatRoughInterval,
   formatRoughValue,
   joinEstimateAndInterval,
-  PERCENT,
+  PERCENT_SCALE,
 } from "../../text/format/rough.ts";
 import type { Cell, Line } from "../document/document.ts";
 
@@ -57,7 +57,7 @@ export function shortTarget({
   limit,
   budget,
   recovery,
-}: Threshold): string | undefined {
+}: SloWithVerdict): string | undefined {
   if (recovery !== undefined) return `${recovery.kind.toUpperCase()} ${formatRecoveryLimit(recovery.limit)}`;
   if (measure === "degraded") return `${formatExactPercent(limit)} degraded`;
   if (measure !== "downtime") return undefined;
@@ -98,7 +98,7 @@ export function budgetCell(service: ServiceEstimates): Cell | undefined {
     .sort((a, b) => (b.bar ?? 0) - (a.bar ?? 0))[0];
 }
 
-function usedCellOf({ metrics }: ServiceEstimates, slo: Threshold): Cell | undefined {
+function usedCellOf({ metrics }: ServiceEstimates, slo: SloWithVerdict): Cell | undefined {
   if (slo.estimates !== undefined) return budgetUsedCell(slo);
   const budget = metrics.error_budget?.estimate;
   if (slo.measure !== "downtime" || !budget) return undefined;
@@ -106,22 +106,27 @@ function usedCellOf({ metrics }: ServiceEstimates, slo: Threshold): Cell | undef
 }
 
 /** Formats the share `used` of an SLO's error budget, which by default is the SLO's own estimate. */
-export function budgetUsedCell({ verdict, estimates }: Threshold, used = estimates?.used): Cell | undefined {
+export function budgetUsedCell(
+  { verdict, estimates }: SloWithVerdict,
+  used = estimates?.used,
+): Cell | undefined {
   return used && { ...percentCell(used), tone: VERDICTS[verdict].tone, bar: used.estimate };
 }
 
 /** Formats a share as a percentage, or its upper bound if the estimate is 0. */
 function percentCell(share: Interval): Cell {
   return share.estimate === 0
-    ? { estimate: `< ${formatRoughValue(share.upper, PERCENT)}`, interval: "" }
-    : formatRoughInterval(share, PERCENT);
+    ? { estimate: `< ${formatRoughValue(share.upper, PERCENT_SCALE)}`, interval: "" }
+    : formatRoughInterval(share, PERCENT_SCALE);
 }
 
 /** Formats the chance of a breach with its interval, or a bound if it is close to 0 or 1. */
 export function chanceCell(chance: Interval | undefined): Cell | undefined {
   if (chance === undefined) return undefined;
-  const isOpen = chance.estimate >= CHANCE_MIN && chance.estimate <= 0.99;
-  return isOpen ? formatRoughInterval(chance, PERCENT) : { estimate: chanceOrBound(chance), interval: "" };
+  const isOpen = chance.estimate >= DECIMAL_CHANCE_MIN && chance.estimate <= 0.99;
+  return isOpen
+    ? formatRoughInterval(chance, PERCENT_SCALE)
+    : { estimate: formatChanceOrBound(chance), interval: "" };
 }
 
 /**
@@ -153,7 +158,7 @@ export function metSloLine(services: readonly ServiceEstimates[]): Line | undefi
     })
     .sort((a, b) => (b.bar ?? 0) - (a.bar ?? 0));
   const most = closest ? `; ${closest.name} uses the most of its error budget, ${closest.estimate}` : "";
-  const breachOf = ({ estimates }: Threshold): number => estimates?.windowBreach?.estimate ?? 0;
+  const breachOf = ({ estimates }: SloWithVerdict): number => estimates?.windowBreach?.estimate ?? 0;
   const [worst] = met
     .filter(({ slo }) => slo.measure === "downtime" && breachOf(slo) > 0)
     .sort((a, b) => breachOf(b.slo) - breachOf(a.slo));
@@ -169,7 +174,7 @@ export function metSloLine(services: readonly ServiceEstimates[]): Line | undefi
  * Returns a sentence for each windowed SLO, RTO and RPO that is met, because the verdict alone would hide how
  * often it is breached.
  */
-export function metWindowLines(services: readonly ServiceEstimates[], hasRates = true): Line[] {
+export function metWindowAndRecoveryLines(services: readonly ServiceEstimates[], hasRates = true): Line[] {
   return services.flatMap((service) =>
     service.thresholds
       .filter(
@@ -179,7 +184,7 @@ export function metWindowLines(services: readonly ServiceEstimates[], hasRates =
   );
 }
 
-function verdictLine(service: ServiceEstimates, slo: Threshold, hasRates = true): Line {
+function verdictLine(service: ServiceEstimates, slo: SloWithVerdict, hasRates = true): Line {
   const { text, tone } = plainVerdictLine(service, slo, hasRates);
   return {
     text: hasRates && isVerdictReversible(service, slo) ? `${text} Assumed values could reverse this.` : text,
@@ -187,7 +192,7 @@ function verdictLine(service: ServiceEstimates, slo: Threshold, hasRates = true)
   };
 }
 
-function plainVerdictLine(service: ServiceEstimates, slo: Threshold, hasRates: boolean): Line {
+function plainVerdictLine(service: ServiceEstimates, slo: SloWithVerdict, hasRates: boolean): Line {
   const { verdict, words, years, reached } = slo;
   const { tone } = VERDICTS[verdict];
   if (slo.recovery !== undefined) return { text: recoverySentence(service, slo, slo.recovery), tone };
@@ -215,7 +220,11 @@ function plainVerdictLine(service: ServiceEstimates, slo: Threshold, hasRates: b
 }
 
 /** Words the verdict on an RTO or RPO, with the chance of a breach. */
-function recoverySentence(service: ServiceEstimates, slo: Threshold, recovery: RecoveryObjective): string {
+function recoverySentence(
+  service: ServiceEstimates,
+  slo: SloWithVerdict,
+  recovery: RecoveryObjective,
+): string {
   const { verdict, reached, limit } = slo;
   const { kind, isScripted } = recovery;
   const target = `${kind.toUpperCase()} of ${formatRecoveryLimit(recovery.limit)}`;
@@ -235,7 +244,7 @@ function recoverySentence(service: ServiceEstimates, slo: Threshold, recovery: R
  * Returns the verdict sentence, with supporting figures, for an SLO that has its own error budget or that
  * limits degraded time.
  */
-function sentenceWithFigures(service: ServiceEstimates, slo: Threshold, hasRates: boolean): string {
+function sentenceWithFigures(service: ServiceEstimates, slo: SloWithVerdict, hasRates: boolean): string {
   const { verdict, words, measure, limit } = slo;
   const target = measure === "degraded" ? `${formatExactPercent(limit)} degraded time` : words;
   const figures = figuresClause(slo, hasRates);
@@ -249,7 +258,7 @@ function sentenceWithFigures(service: ServiceEstimates, slo: Threshold, hasRates
   return `The SLO of ${target} is undecided for ${service.name} because ${clause}.${rest}`;
 }
 
-function figuresClause(slo: Threshold, hasRates: boolean): string {
+function figuresClause(slo: SloWithVerdict, hasRates: boolean): string {
   const { measure, reached, budget, estimates } = slo;
   if (reached === undefined) return "";
   if (measure === "degraded")
@@ -266,7 +275,7 @@ function figuresClause(slo: Threshold, hasRates: boolean): string {
   const allowed = `the ${formatBudget(estimates?.allowed?.estimate ?? 0)} error budget`;
   if (budget.isScripted)
     return estimates?.used
-      ? `the worst window uses ${formatRoughValue(estimates.used.estimate, PERCENT)} of ${allowed}`
+      ? `the worst window uses ${formatRoughValue(estimates.used.estimate, PERCENT_SCALE)} of ${allowed}`
       : "";
   const perYear = budget.window === undefined ? " per year" : "";
   const usage =
@@ -282,7 +291,7 @@ function figuresClause(slo: Threshold, hasRates: boolean): string {
  * Returns a clause on the chance that an SLO's window is breached, or on the length of simulation needed to
  * estimate that chance.
  */
-function breachClause({ estimates, measure, budget = {} }: Threshold): string {
+function breachClause({ estimates, measure, budget = {} }: SloWithVerdict): string {
   const [window, year] = [estimates?.windowBreach, estimates?.yearBreach].map(chanceCell);
   if (window === undefined)
     return `the chance of a breach is unknown without a whole ${formatWindow(budget)}`;
@@ -295,7 +304,7 @@ function breachClause({ estimates, measure, budget = {} }: Threshold): string {
   return `the chance of a breach is ${joined(chances)}`;
 }
 
-function yearlyCondition({ availability, longest }: Threshold): string {
+function yearlyCondition({ availability, longest }: SloWithVerdict): string {
   return joined([
     ...(availability === undefined ? [] : [`reach ${formatExactPercent(availability)}`]),
     ...(longest === undefined ? [] : [`have no outage over ${formatDuration(longest)}`]),

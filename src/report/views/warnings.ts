@@ -3,7 +3,7 @@
 import { studyWarnings } from "../../analysis/study/warnings.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
 import { isManagementPlaneName } from "../../scenario/schema/management.ts";
-import { engineNotice, type StoredProvenance } from "../../storage/provenance.ts";
+import { engineMismatchNotice, type StoredProvenance } from "../../storage/provenance.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { WarningCode } from "../../warnings/catalog.ts";
@@ -58,7 +58,7 @@ export function warningLines(
 }
 
 /** Lists the warnings about several runs as a whole. A summary never leaves them out. */
-export function studyLines(runs: readonly Result[]): Line[] {
+export function studyWarningLines(runs: readonly Result[]): Line[] {
   return studyWarnings(runs).map(({ message }) => warn(message));
 }
 
@@ -88,7 +88,7 @@ export function diagnosticsOf(runs: readonly Result[]): Warning[] {
   return runs.flatMap(({ run }) => run.diagnostics);
 }
 
-export function isSinglePoint({ code }: Warning): boolean {
+export function isSinglePointWarning({ code }: Warning): boolean {
   return ["single-point-of-failure", "single-storage-array", "more-single-points"].includes(code);
 }
 
@@ -112,7 +112,7 @@ const URGENT: readonly WarningCode[] = [
 export function urgencyOf(warning: Warning): number {
   if (warning.code === "interrupted") return -1;
   if (URGENT.includes(warning.code)) return 0;
-  return isSinglePoint(warning) ? 1 : 2;
+  return isSinglePointWarning(warning) ? 1 : 2;
 }
 
 /** Returns a copy of `result` that has only the warnings for which `isKept` returns true. */
@@ -121,7 +121,7 @@ export function withFilteredWarnings(result: Result, isKept: (warning: Warning) 
 }
 
 export function singlePointsSection(result: Result, prefix: string): Section | undefined {
-  const lines = warningLines([withFilteredWarnings(result, isSinglePoint)], "varied");
+  const lines = warningLines([withFilteredWarnings(result, isSinglePointWarning)], "varied");
   const rest = lines.length > WARNINGS_ON_SCREEN + 1 ? lines.splice(WARNINGS_ON_SCREEN) : [];
   return section(
     { id: `${prefix}single-points`, title: "Single points of failure" },
@@ -158,7 +158,7 @@ export function warningsSection(
   resumed: "together" | "batch" | "none" = "together",
 ): Blocks {
   const target = resumed === "none" ? undefined : { folder: ".", isBatch: resumed === "batch" };
-  const lines = [...studyLines(runs), ...warningLines(runs), ...shortfallLines(runs, target, false)];
+  const lines = [...studyWarningLines(runs), ...warningLines(runs), ...shortfallLines(runs, target, false)];
   const { length } = lines.filter(({ tone }) => tone === "warn");
   const fold = length > WARNINGS_MAX ? "screen" : undefined;
   return [
@@ -171,7 +171,7 @@ export function warningsSection(
  * Returns a warning if any of `runs` was simulated by a different engine version, and otherwise undefined.
  */
 export function engineBanner(runs: readonly StoredProvenance[]): Text | undefined {
-  const notices = [...new Set(runs.flatMap((run) => engineNotice(run) ?? []))];
+  const notices = [...new Set(runs.flatMap((run) => engineMismatchNotice(run) ?? []))];
   const stored = "This report shows the stored figures. Running it again may give different ones.";
   return text(notices.length > 0 && warn(`${notices.join(" ")} ${stored}`));
 }

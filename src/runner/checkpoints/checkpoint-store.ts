@@ -6,19 +6,19 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { DesignCheckpoints, ReplicationBatch } from "../../../workers/task.ts";
 import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
-import { dictionaries, findRowProblem } from "../../metrics/accumulators/row-validation.ts";
+import { findRowProblem, nameDictionariesOf } from "../../metrics/accumulators/row-validation.ts";
 import type { Model } from "../../model/model.ts";
 import {
-  CHECKPOINT_NAME,
+  CHECKPOINT_NAME_PATTERN,
   type CheckpointBlock,
-  damagedCheckpoint,
+  damagedCheckpointError,
   readCheckpointBlocks,
   type StoredBlock,
   writeCheckpoint,
 } from "../../storage/folder/checkpoint-file.ts";
 import { withFileErrorContext } from "../../storage/results-error.ts";
 import { sha256 } from "../../storage/sha256.ts";
-import { batchOf, rowsBetween } from "../../tables/batch-rows.ts";
+import { batchOf, rowsOfReplicationRange } from "../../tables/batch-rows.ts";
 import { batchesByteLength, type ColumnBatch, type Table } from "../../tables/table.ts";
 import { grouped } from "../../text/format/grouped.ts";
 
@@ -32,7 +32,7 @@ const INTERVAL_MAX_MS = 300_000;
 const BYTES_MAX = 1 << 23;
 
 /** One of the configurations that a command simulates: a scenario, a variant or a point of a sweep. */
-export interface Design {
+export interface CheckpointedDesign {
   /** The index of this design (scenario, variant or sweep point) among those that are run together. */
   readonly number: number;
   readonly model: Model;
@@ -71,7 +71,7 @@ export class CheckpointStore {
     this.#key = key;
     this.#index(kept);
     for (const name of withFileErrorContext(folder, "read", () => readdirSync(folder)))
-      if (CHECKPOINT_NAME.exec(name)?.[1] === key) this.#add(join(folder, name));
+      if (CHECKPOINT_NAME_PATTERN.exec(name)?.[1] === key) this.#add(join(folder, name));
   }
 
   get isEmpty(): boolean {
@@ -83,7 +83,7 @@ export class CheckpointStore {
     return this.#stored.get(this.#names.get(number) ?? "") ?? [];
   }
 
-  of(design: Design): DesignCheckpoints {
+  of(design: CheckpointedDesign): DesignCheckpoints {
     const { number, plan, tables, thinned = (batches) => batches } = design;
     // The name includes a hash of the importance-sampling plan (which failures to inject, and how often),
     // because results saved under one plan cannot be reused under another.
@@ -144,18 +144,18 @@ export class CheckpointStore {
 
 function readBlock(
   block: StoredBlock,
-  { model, tables }: Design,
+  { model, tables }: CheckpointedDesign,
   from: number,
   to: number,
 ): ReplicationBatch {
   const stored = block.read();
-  const limits = { horizon: model.horizon, names: dictionaries(model) };
+  const limits = { horizon: model.horizon, names: nameDictionariesOf(model) };
   const isValid = tables.every(
     (table, i) =>
       stored[i]?.table === table.name && findRowProblem(stored[i], table, limits, block) === undefined,
   );
-  if (!isValid) throw damagedCheckpoint(block.path);
-  const batches = tables.map((table, i) => rowsBetween(stored[i], table, from, to));
+  if (!isValid) throw damagedCheckpointError(block.path);
+  const batches = tables.map((table, i) => rowsOfReplicationRange(stored[i], table, from, to));
   // A checkpoint stores only the total event count of its replications. Divide it evenly among them in whole
   // numbers, so that the counts of any split add up to that total.
   const eventsBefore = (end: number) =>

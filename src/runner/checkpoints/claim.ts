@@ -6,7 +6,7 @@ import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { textOfFile } from "../../storage/folder/entries.ts";
-import { codeOf, withFileErrorContext } from "../../storage/results-error.ts";
+import { systemErrorCode, withFileErrorContext } from "../../storage/results-error.ts";
 
 /**
  * The interval at which the holder of a claim updates the claim file to show that it is alive, in
@@ -46,7 +46,7 @@ export class Claim {
         writeFileSync(path, heartbeat(0), { flag: "wx" });
         return true;
       } catch (error) {
-        if (codeOf(error) === "EEXIST") return false;
+        if (systemErrorCode(error) === "EEXIST") return false;
         throw error;
       }
     });
@@ -111,6 +111,6 @@ function hasExited(pid: number): boolean {
   try {
     return !process.kill(pid, 0);
   } catch (error) {
-    return codeOf(error) === "ESRCH";
+    return systemErrorCode(error) === "ESRCH";
   }
 }

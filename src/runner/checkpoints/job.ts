@@ -7,20 +7,20 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { ReplicationRunner } from "../../../workers/task.ts";
 import { closeAndThrow } from "../../storage/closing.ts";
-import { CHECKPOINT_NAME } from "../../storage/folder/checkpoint-file.ts";
-import { Output } from "../../storage/folder/output.ts";
-import { codeOf, ResultsError, withFileErrorContext } from "../../storage/results-error.ts";
+import { CHECKPOINT_NAME_PATTERN } from "../../storage/folder/checkpoint-file.ts";
+import { LockedResultsFolder } from "../../storage/folder/output.ts";
+import { ResultsError, systemErrorCode, withFileErrorContext } from "../../storage/results-error.ts";
 import { REQUEST_FILE, UNFINISHED_FOLDER, writeJson } from "../../storage/run-folder.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { WorkerError } from "../pool/worker-error.ts";
-import { CheckpointStore, type Design } from "./checkpoint-store.ts";
+import { type CheckpointedDesign, CheckpointStore } from "./checkpoint-store.ts";
 import { readKeptReplications, writeKeptReplications } from "./kept-replications.ts";
 import { type PilotChoice, PilotStore, type PilotWork } from "./pilot-store.ts";
 import {
   checkpointKeyOf,
   earlierResultIn,
   isSameWork,
-  type Request,
+  type StoredRequest,
   unfinishedRequest,
   whyNotReusable,
   withChecksum,
@@ -53,7 +53,7 @@ export interface JobOptions {
  * Holds the lock on a results folder while a command runs, and manages the folder's checkpoints. The caller
  * of `open` must pass any error to `fail`, and call `close` in a `finally` block.
  */
-export class Job {
+export class ResumableJob {
   readonly checkpoints: CheckpointStore;
   /**
    * The number of replications per scenario in the result that is being resumed. Undefined if there is no
@@ -69,14 +69,14 @@ export class Job {
    * version and the file format are unchanged.
    */
   readonly reusesResult: boolean;
-  readonly #output: Output;
+  readonly #output: LockedResultsFolder;
   readonly #pilot: PilotStore;
-  readonly #request: Request;
+  readonly #request: StoredRequest;
   readonly #options: JobOptions;
   /** The error that `close` reports. Undefined while nothing has failed. */
   #failure: { readonly error: unknown } | undefined;
 
-  private constructor(output: Output, request: Request, options: JobOptions) {
+  private constructor(output: LockedResultsFolder, request: StoredRequest, options: JobOptions) {
     const key = checkpointKeyOf(request);
     this.#output = output;
     this.#request = request;
@@ -99,11 +99,11 @@ export class Job {
   }
 
   /** Locks the results folder and indexes its checkpoints. Rejects with a ResultsError if it is unusable. */
-  static async open(request: Request, options: JobOptions): Promise<Job> {
+  static async open(request: StoredRequest, options: JobOptions): Promise<ResumableJob> {
     const purpose = { makes: options.part ? "part" : "result", key: checkpointKeyOf(request) } as const;
-    const output = await Output.open(options.folder, purpose, options.variants);
+    const output = await LockedResultsFolder.open(options.folder, purpose, options.variants);
     try {
-      return new Job(output, request, options);
+      return new ResumableJob(output, request, options);
     } catch (error) {
       return closeAndThrow(output, error);
     }
@@ -136,7 +136,7 @@ export class Job {
    * Returns a copy of `runner` that saves finished replications to checkpoint files and reuses those already
    * saved. `design` identifies the simulated configuration that they belong to.
    */
-  withCheckpoints(runner: ReplicationRunner, design: Omit<Design, "plan">): ReplicationRunner {
+  withCheckpoints(runner: ReplicationRunner, design: Omit<CheckpointedDesign, "plan">): ReplicationRunner {
     return { ...runner, checkpoints: this.checkpoints.of({ ...design, plan: runner.plan }) };
   }
 
@@ -195,7 +195,7 @@ export class Job {
     if (this.checkpoints.isEmpty) return error;
     const hint = "Completed replications are saved. Fix the problem, then run quorate resume.";
     if (error instanceof WorkerError) return new WorkerError(`${error.message}\n${hint}`, { cause: error });
-    if (!(error instanceof ResultsError) || codeOf(error.cause) === "") return error;
+    if (!(error instanceof ResultsError) || systemErrorCode(error.cause) === "") return error;
     return new ResultsError(`${error.message}\n${hint}`, { cause: error });
   }
 }
@@ -207,7 +207,7 @@ export function shardRange({ number, of }: Shard, total: number): { first: numbe
 }
 
 function checkpointKey(name: string): string | undefined {
-  return CHECKPOINT_NAME.exec(name)?.[1];
+  return CHECKPOINT_NAME_PATTERN.exec(name)?.[1];
 }
 
 /**
@@ -216,7 +216,7 @@ function checkpointKey(name: string): string | undefined {
  * ResultsError if checkpoints belong to a run with other inputs, because they are the only copy of its
  * replications.
  */
-export function staleCheckpointKeys(folder: string, request: Request, isShard: boolean): string[] {
+export function staleCheckpointKeys(folder: string, request: StoredRequest, isShard: boolean): string[] {
   const unfinished = join(folder, UNFINISHED_FOLDER);
   const names = withFileErrorContext(unfinished, "read", () => readdirSync(unfinished));
   const otherKeys = new Set(names.flatMap((name) => checkpointKey(name) ?? []));

@@ -15,7 +15,7 @@ import {
 import { verifiedPath } from "../../storage/folder/checksums.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { KEPT_REPLICATIONS_FILE } from "../../storage/run-folder.ts";
-import { rowsBetween } from "../../tables/batch-rows.ts";
+import { rowsOfReplicationRange } from "../../tables/batch-rows.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 
 const REPLICATIONS_PER_BLOCK = 50;
@@ -66,7 +66,9 @@ function* evenBlocks({ blocks, replications }: SavedDesign): Generator<Checkpoin
     }
     const end = Math.min(replications, from - (from % REPLICATIONS_PER_BLOCK) + REPLICATIONS_PER_BLOCK);
     const to = Math.min(end, open.block.to);
-    const batches = open.batches.map((batch) => rowsBetween(batch, tableNamed(batch.table), from, to));
+    const batches = open.batches.map((batch) =>
+      rowsOfReplicationRange(batch, tableNamed(batch.table), from, to),
+    );
     pieces.push({ design: open.block.design, from, to, events: 0, batches });
     from = to;
     if (to < end) continue;

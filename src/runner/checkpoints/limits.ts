@@ -4,4 +4,4 @@
  */
 
 /** The maximum number of design points (combinations of parameter values) in a sweep. */
-export const POINTS_MAX = 10_000;
+export const SWEEP_DESIGNS_MAX = 10_000;

@@ -2,15 +2,15 @@
 
 import { join } from "node:path";
 import { z } from "zod";
-import { SCENARIO } from "../../metrics/estimates/manifest.ts";
-import { REAL_NAMES } from "../../scenario/real-names.ts";
+import { MANIFEST_SCENARIO_SCHEMA } from "../../metrics/estimates/manifest.ts";
+import { REAL_NAMES_SCHEMA } from "../../scenario/real-names.ts";
 import { verifiedPath } from "../../storage/folder/checksums.ts";
 import { entryExists, isFolder } from "../../storage/folder/entries.ts";
 import {
   currentProvenance,
   ENGINE_VERSION,
-  engineNotice,
-  PROVENANCE,
+  engineMismatchNotice,
+  PROVENANCE_SCHEMA,
   readableProvenance,
   STORED_FORMAT,
 } from "../../storage/provenance.ts";
@@ -19,7 +19,7 @@ import { ResultsError } from "../../storage/results-error.ts";
 import { REQUEST_FILE, RUN_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
 import { sha256 } from "../../storage/sha256.ts";
 import type { RunScenario } from "../stored/scenario.ts";
-import { POINTS_MAX } from "./limits.ts";
+import { SWEEP_DESIGNS_MAX } from "./limits.ts";
 
 /** A valid number of replications. Replication numbers from 1,000,000,000 on are reserved for pilot runs. */
 const COUNT = z.int().min(1).max(999_999_999);
@@ -32,7 +32,7 @@ const SWEEP = z.object({
   table: z.string().optional(),
   plan: z.union([
     z.object({ kind: z.enum(["grid", "table", "one-at-a-time"]) }),
-    z.object({ kind: z.enum(["latin", "morris", "sobol"]), size: z.int().min(1).max(POINTS_MAX) }),
+    z.object({ kind: z.enum(["latin", "morris", "sobol"]), size: z.int().min(1).max(SWEEP_DESIGNS_MAX) }),
   ]),
   select: z.object({ indifference: z.number().positive().optional() }).optional(),
 });
@@ -60,14 +60,14 @@ const GATE = z.object({
   accepts_data_loss: z.boolean().optional(),
 });
 
-const REQUESTED_SCENARIO = SCENARIO.extend({
+const REQUESTED_SCENARIO = MANIFEST_SCENARIO_SCHEMA.extend({
   /** The original file name, for the locations of warnings. Releases before 0.3.0 did not store it. */
   file: z.string().optional(),
   text: z.string(),
   files: z.record(z.string(), z.string()),
 });
 
-export const REQUEST = PROVENANCE.extend({
+export const REQUEST_SCHEMA = PROVENANCE_SCHEMA.extend({
   command: z.enum(["run", "compare", "sweep", "advise", "size"]),
   scenarios: z.array(REQUESTED_SCENARIO).min(1),
   sweep: SWEEP.optional(),
@@ -76,7 +76,7 @@ export const REQUEST = PROVENANCE.extend({
   /**
    * The real host, VM and workload names of an imported estate, used in the commands that `advise` suggests.
    */
-  real_names: REAL_NAMES.optional(),
+  real_names: REAL_NAMES_SCHEMA.optional(),
   fail_on: z.literal("undecided").optional(),
   seed: z.string().max(200),
   method: z.enum(["forced", "plain"]),
@@ -86,16 +86,16 @@ export const REQUEST = PROVENANCE.extend({
   replications: z.union([COUNT, z.object({ precision: z.number().positive(), maximum: COUNT })]).optional(),
 });
 
-export type Request = z.infer<typeof REQUEST>;
+export type StoredRequest = z.infer<typeof REQUEST_SCHEMA>;
 export type GateRequest = z.infer<typeof GATE>;
 export type StoredSweepRequest = z.infer<typeof SWEEP>;
 
 /** Returns the first fields of request.json: the quorate version, the command and the scenarios. */
-export function requestHead(
+export function leadingRequestFields(
   version: string,
-  command: Request["command"],
+  command: StoredRequest["command"],
   scenarios: readonly RunScenario[],
-): Pick<Request, "quorate" | "format" | "engine" | "command" | "scenarios"> {
+): Pick<StoredRequest, "quorate" | "format" | "engine" | "command" | "scenarios"> {
   return {
     ...currentProvenance(version),
     command,
@@ -126,7 +126,7 @@ function workOf({
   migrations,
   confidence,
   metrics_only,
-}: Request): unknown[] {
+}: StoredRequest): unknown[] {
   const designs = scenarios.map(({ name, variant, changes, text, files }) => [
     name,
     variant,
@@ -149,7 +149,7 @@ function workOf({
   ];
 }
 
-export function isSameWork(first: Request, second: Request): boolean {
+export function isSameWork(first: StoredRequest, second: StoredRequest): boolean {
   return JSON.stringify(workOf(first)) === JSON.stringify(workOf(second));
 }
 
@@ -158,7 +158,7 @@ export function isSameWork(first: Request, second: Request): boolean {
  * what `request` asks to simulate, such as the scenarios and the seed. Runs with the same prefix can reuse
  * each other's replications.
  */
-export function checkpointKeyOf(request: Request): string {
+export function checkpointKeyOf(request: StoredRequest): string {
   // Storage format 2 recorded no engine version, and keyed its checkpoints by the package version.
   const build = request.engine === undefined ? request.quorate : [request.engine, request.format];
   return sha256([JSON.stringify([build, ...workOf(request)])]).slice(0, 16);
@@ -168,16 +168,18 @@ export function checkpointKeyOf(request: Request): string {
  * Returns a message that explains why this version of quorate cannot reuse a stored run's replications, or
  * undefined if it can. `request` describes that run, including its engine version and storage format.
  */
-export function whyNotReusable(request: Request): string | undefined {
+export function whyNotReusable(request: StoredRequest): string | undefined {
   if (request.engine === ENGINE_VERSION && request.format === STORED_FORMAT) return undefined;
-  return engineNotice(request) ?? `This run was stored in an older format by quorate ${request.quorate}.`;
+  return (
+    engineMismatchNotice(request) ?? `This run was stored in an older format by quorate ${request.quorate}.`
+  );
 }
 
 /**
  * Returns the request.json of the unfinished run in `folder`, or else that of the finished result there.
  * Throws a ResultsError if there is neither.
  */
-export function requestIn(folder: string): Request {
+export function readRequestInFolder(folder: string): StoredRequest {
   const request = unfinishedRequest(folder) ?? finishedRequest(folder);
   if (request !== undefined) return request;
   throw new ResultsError(
@@ -189,18 +191,18 @@ export function requestIn(folder: string): Request {
  * Returns the saved description of what the unfinished run in `folder` was asked to do, which is needed to
  * resume it. Returns undefined if there is none, and throws a ResultsError if the file is damaged.
  */
-export function unfinishedRequest(folder: string): Request | undefined {
+export function unfinishedRequest(folder: string): StoredRequest | undefined {
   const path = join(folder, UNFINISHED_FOLDER, REQUEST_FILE);
   if (!isFolder(join(folder, UNFINISHED_FOLDER)) || !entryExists(path)) return undefined;
-  const request = readWithChecksum(path, REQUEST);
+  const request = readWithChecksum(path, REQUEST_SCHEMA);
   readableProvenance(request, path);
   return request;
 }
 
-function finishedRequest(folder: string): Request | undefined {
+function finishedRequest(folder: string): StoredRequest | undefined {
   if (!entryExists(join(folder, REQUEST_FILE))) return undefined;
   const path = verifiedPath(folder, REQUEST_FILE);
-  const request = readJson(path, REQUEST);
+  const request = readJson(path, REQUEST_SCHEMA);
   readableProvenance(request, path);
   return request;
 }
@@ -232,7 +234,7 @@ const SIZE = z.object({
  * finished.
  */
 export interface EarlierResult {
-  readonly request: Request;
+  readonly request: StoredRequest;
   /** The number of finished replications per design. */
   readonly replications: number;
   /**

@@ -17,7 +17,7 @@ const BYTES_MAX = 1 << 21;
  */
 const GROWTH_MAX = 8;
 
-export class BatchSize {
+export class BatchSizer {
   readonly #fixed: number | undefined;
   #size = 1;
 

@@ -5,7 +5,7 @@
  * `next` returns the next task, or undefined when there are no more. If a task fails, the generator throws
  * its error after yielding the results of all earlier tasks.
  */
-export async function* inOrder<Task, Result>(
+export async function* runConcurrentlyInOrder<Task, Result>(
   next: () => Task | undefined,
   run: (task: Task) => Promise<Result>,
   ahead: number,

@@ -6,14 +6,14 @@ import { outagesAtRatesOf, type PrescannedOutage } from "../../engine/rare-event
 import { hasRandomFaults } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
 import { structureOf } from "../../model/structure/structure.ts";
-import { Fingerprint } from "../fingerprint.ts";
+import { Fingerprinter } from "../fingerprint.ts";
 
 /** The maximum number of cached prescans. A sweep can have thousands of different model structures. */
 const PRESCANS_MAX = 256;
 
 interface SharedPrescan {
   readonly outages: Promise<readonly PrescannedOutage[]>;
-  /** The means of the durations in the prescanned design, in the order of `Fingerprint.means`. */
+  /** The means of the durations in the prescanned design, in the order of `Fingerprinter.means`. */
   readonly means: readonly number[];
 }
 
@@ -35,7 +35,7 @@ export class OutagePrescans {
    */
   async of(model: Model, prescan: () => Promise<readonly PrescannedOutage[]>): Promise<PrescannedOutage[]> {
     if (!hasRandomFaults(model)) return [];
-    const fingerprint = new Fingerprint(this.#durationRatio);
+    const fingerprint = new Fingerprinter(this.#durationRatio);
     const key = fingerprint.of(structureOf(model));
     const shared = this.#prescans.get(key) ?? { outages: prescan(), means: fingerprint.means };
     this.#prescans.set(key, shared);

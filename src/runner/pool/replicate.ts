@@ -7,8 +7,8 @@ import {
   type ReplicationTask,
 } from "../../../workers/task.ts";
 import { batchesByteLength } from "../../tables/table.ts";
-import { BatchSize } from "./batch-size.ts";
-import { inOrder } from "./in-order.ts";
+import { BatchSizer } from "./batch-size.ts";
+import { runConcurrentlyInOrder } from "./in-order.ts";
 
 /**
  * The number of undelivered tasks per worker. One is running, and the others keep the worker from going idle.
@@ -74,7 +74,7 @@ async function simulate(
   options: ReplicateOptions,
 ): Promise<number> {
   const { signal } = options;
-  const batchSize = new BatchSize(options.batchSize);
+  const batchSize = new BatchSizer(options.batchSize);
   const end = range.first + range.count;
   let from = range.first;
 
@@ -97,7 +97,7 @@ async function simulate(
   };
 
   let delivered = 0;
-  for await (const batch of inOrder(nextTask, run, TASKS_PER_WORKER * runner.workers)) {
+  for await (const batch of runConcurrentlyInOrder(nextTask, run, TASKS_PER_WORKER * runner.workers)) {
     if (batch === undefined) break;
     batchSize.observe(batch.to - batch.from, batch.busy, batchesByteLength(batch.batches));
     deliver(batch);

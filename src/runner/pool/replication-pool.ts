@@ -1,6 +1,6 @@
 /** Provides the worker threads that simulate replications. */
 
-import type { ClosingTask, ClosingValue } from "../../../workers/closing-tasks.ts";
+import type { AuxiliaryTask, AuxiliaryTaskValue } from "../../../workers/auxiliary-tasks.ts";
 import type { PathRequest, RecordedPath } from "../../../workers/sample-paths.ts";
 import {
   type ModelTask,
@@ -16,10 +16,10 @@ import type { PrescannedOutage } from "../../engine/rare-events/outage-prescan.t
 import type { UnluckyPlacements } from "../../engine/rare-events/unlucky-placements.ts";
 import type { Model } from "../../model/model.ts";
 import { OutagePrescans } from "./outage-prescans.ts";
-import { ThreadCount } from "./thread-count.ts";
+import { ThreadCountEstimator } from "./thread-count.ts";
 import { type PoolOptions, WorkerPool } from "./worker-pool.ts";
 
-type PoolTask = ModelTask | ClosingTask;
+type PoolTask = ModelTask | AuxiliaryTask;
 type ReplicationFailure = TaskFailure & { readonly replication?: number };
 
 /**
@@ -52,11 +52,11 @@ export interface PooledRunner extends ReplicationRunner {
  */
 export class ReplicationPool extends WorkerPool<
   PoolTask,
-  ReplicationBatch | ClosingValue,
+  ReplicationBatch | AuxiliaryTaskValue,
   ReplicationFailure
 > {
   readonly #models: readonly Model[];
-  readonly #count: ThreadCount;
+  readonly #count: ThreadCountEstimator;
   readonly #prescans: OutagePrescans;
 
   /** Creates the pool. Pass the same `prescans` to several pools to share their prescan results. */
@@ -65,7 +65,7 @@ export class ReplicationPool extends WorkerPool<
     super(isUncertain ? "sampled-replications" : "replications", setup, options);
     this.#models = setup.models;
     this.#prescans = prescans;
-    this.#count = new ThreadCount(setup.models);
+    this.#count = new ThreadCountEstimator(setup.models);
   }
 
   /** Returns a runner for the model with index `model` in the worker setup. */

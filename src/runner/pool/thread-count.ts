@@ -53,7 +53,7 @@ function kindOf({ plan, isTuning }: ModelTask): TaskKind {
 /**
  * Estimates the remaining work from the finished tasks, and from that the number of threads worth starting.
  */
-export class ThreadCount {
+export class ThreadCountEstimator {
   readonly #models: readonly Model[];
   /** The events per replication in the latest finished task of each kind. */
   readonly #events: Record<TaskKind, number> = { plain: 0, pilot: 0, probe: 0, branching: 0 };

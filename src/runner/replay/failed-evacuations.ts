@@ -5,7 +5,7 @@
 import { TIMELINE_EVENTS, type TimelineEvent } from "../../engine/timeline/table.ts";
 
 /** Maps each event in which a platform gives up on an instance to a clause that gives the reason. */
-export const FAILED_EVACUATIONS: Partial<Record<TimelineEvent, string>> = {
+export const FAILED_EVACUATION_REASONS: Partial<Record<TimelineEvent, string>> = {
   "evacuation failed by storage": "the storage was down during the evacuation",
   "evacuation failed by host return": "the host returned during its evacuation",
   "evacuation failed by race": "members of an anti-affinity group were evacuated to one host",
@@ -18,5 +18,5 @@ export const FAILED_EVACUATIONS: Partial<Record<TimelineEvent, string>> = {
  * restarting an instance.
  */
 export function isFailedEvacuation(event: number): boolean {
-  return TIMELINE_EVENTS[event] in FAILED_EVACUATIONS;
+  return TIMELINE_EVENTS[event] in FAILED_EVACUATION_REASONS;
 }

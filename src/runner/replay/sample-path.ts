@@ -11,7 +11,7 @@ import { sampledLifetimes } from "../../scenario/uncertainty/rate-samples.ts";
 import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
 import type { StoredRun } from "../stored/stored-run.ts";
 
-export { endOf, type SamplePath } from "../../../workers/sample-paths.ts";
+export { pathEndTime, type SamplePath } from "../../../workers/sample-paths.ts";
 
 type SampledRun = Pick<StoredRun, "model" | "seed" | "plan">;
 

@@ -9,7 +9,7 @@ import {
   recordPath,
   type SamplePath,
 } from "../../../workers/sample-paths.ts";
-import type { RowsOfRun } from "../../metrics/accumulators/stored-rows.ts";
+import type { StoredRunSource } from "../../metrics/accumulators/stored-rows.ts";
 import type { Estimates } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
 import type { StoredRun } from "../stored/stored-run.ts";
@@ -23,7 +23,7 @@ import {
 } from "./replay.ts";
 import { pathRequest } from "./sample-path.ts";
 import { worstOutage } from "./worst-outage.ts";
-import { worstOfTable } from "./worst-replication.ts";
+import { worstStoredReplication } from "./worst-replication.ts";
 
 /** The maximum number of events to keep. */
 const EVENTS_MAX = 50_000;
@@ -61,7 +61,7 @@ export interface WorstSamplePath extends SamplePath {
 
 /** The fields of a stored run that are needed to find and replay its worst sample path. */
 type ReplayedRun = Pick<StoredRun, "folder" | "model" | "seed" | "finished" | "plan"> &
-  Pick<RowsOfRun, "isStaged">;
+  Pick<StoredRunSource, "isStaged">;
 
 /**
  * Replays the worst case for `service` in a stored run: its worst replication or, under importance sampling,
@@ -115,7 +115,7 @@ async function replayWorstReplication(
   record: PathRecorder,
 ): Promise<WorstSamplePath | undefined> {
   const { model } = run;
-  const { replication, downtime, of } = await worstOfTable(run, service);
+  const { replication, downtime, of } = await worstStoredReplication(run, service);
   if (replication === undefined) return undefined;
   const recorded = await record(pathRequest(run, replication));
   if (recorded === undefined) return undefined;

@@ -7,7 +7,7 @@
 import { ParameterSampleSimulator } from "../../../workers/parameter-samples.ts";
 import { BranchingSimulation } from "../../engine/rare-events/branching-simulation.ts";
 import { NONE } from "../../kernel/none.ts";
-import { type RowsOfRun, storedRows } from "../../metrics/accumulators/stored-rows.ts";
+import { type StoredRunSource, storedRows } from "../../metrics/accumulators/stored-rows.ts";
 import { rowsOf } from "../../tables/batch-rows.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 import { OUTAGES } from "../../tables/tables.ts";
@@ -72,7 +72,7 @@ type SampledRun = Pick<StoredRun, "model" | "seed" | "plan" | "finished">;
 
 /** A run whose outages are in its results folder, or can be simulated again. */
 export type RunWithOutages = SampledRun &
-  ((RowsOfRun & Pick<StoredRun, "lacksOutages">) | { readonly lacksOutages: true });
+  ((StoredRunSource & Pick<StoredRun, "lacksOutages">) | { readonly lacksOutages: true });
 
 /**
  * If a run stored no outages, its first replications are simulated again to recover them. The simulation

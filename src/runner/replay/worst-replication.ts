@@ -1,6 +1,6 @@
 /** Finds the replication in which a service had the most downtime. */
 
-import { type RowsOfRun, storedRows } from "../../metrics/accumulators/stored-rows.ts";
+import { type StoredRunSource, storedRows } from "../../metrics/accumulators/stored-rows.ts";
 import type { Model } from "../../model/model.ts";
 import { rowsOf } from "../../tables/batch-rows.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
@@ -27,7 +27,10 @@ export interface WorstReplication {
  * Finds the worst replication for `service` in a run's replication table. Ties go to the earliest
  * replication. Rejects with a ResultsError if the table cannot be read.
  */
-export async function worstOfTable(run: RowsOfRun, service: string): Promise<WorstReplication> {
+export async function worstStoredReplication(
+  run: StoredRunSource,
+  service: string,
+): Promise<WorstReplication> {
   const search = new Search(run.model.services.findIndex(({ name }) => name === service));
   for await (const { batches } of storedRows(run, [REPLICATIONS])) {
     const { columns, rows } = rowsOf(batches, REPLICATIONS);
@@ -37,7 +40,7 @@ export async function worstOfTable(run: RowsOfRun, service: string): Promise<Wor
 }
 
 /** Finds the worst replication for `service` by simulating `count` replications, without writing tables. */
-export async function worstOfModel(
+export async function worstSimulatedReplication(
   model: Model,
   seed: string,
   count: number,

@@ -13,7 +13,7 @@ import { checksumsIn, verifiedPath } from "../../storage/folder/checksums.ts";
 import { readJson } from "../../storage/read-json.ts";
 import { WORST_TIMELINE_FILE } from "../../storage/run-folder.ts";
 import type { ReplayedEvent, ReplayedIncident, ReplayedOutage } from "./replay.ts";
-import { endOf } from "./sample-path.ts";
+import { pathEndTime } from "./sample-path.ts";
 import type { WorstSamplePath } from "./worst-case.ts";
 
 export interface WorstTimeline
@@ -58,7 +58,7 @@ export function timelineOf(worst: WorstSamplePath, model: Model): WorstTimeline 
     of,
     downtime,
     apart,
-    end: endOf(model, worst),
+    end: pathEndTime(model, worst),
     longest,
     outageCount: overview.outages.length,
     outages,

@@ -1,6 +1,6 @@
 /** Reads the result of a run from its results folder. */
 import { join } from "node:path";
-import { DOWNTIME_COST, ITEM_TOTALS } from "../../metrics/definitions/cost.ts";
+import { COST_TOTAL_METRICS, DOWNTIME_COST_METRICS } from "../../metrics/definitions/cost.ts";
 import { collectFamilyValues, collectMetricValues } from "../../metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../metrics/definitions/platform.ts";
 import { RULE_METRICS } from "../../metrics/definitions/rule.ts";
@@ -8,7 +8,7 @@ import { SERVICE_FAMILIES, SERVICE_METRICS } from "../../metrics/definitions/ser
 import { objectiveOf } from "../../metrics/definitions/service/objective.ts";
 import { DOWNTIME_SHARES } from "../../metrics/definitions/service/shares.ts";
 import { slosWithVerdicts } from "../../metrics/definitions/service/thresholds.ts";
-import { SET_METRICS } from "../../metrics/definitions/service-set.ts";
+import { SERVICE_SET_METRICS } from "../../metrics/definitions/service-set.ts";
 import { inferredInputs } from "../../metrics/estimates/inferred-inputs.ts";
 import type { RunManifest } from "../../metrics/estimates/manifest.ts";
 import { MetricLookup } from "../../metrics/estimates/metric-rows.ts";
@@ -69,7 +69,7 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
     sets: identicalServiceSets(inputs.services).map(({ name, members }) => ({
       name,
       services: members.map((member) => services[member]),
-      metrics: collectMetricValues(SET_METRICS, (metric) => metrics.find(name, metric)),
+      metrics: collectMetricValues(SERVICE_SET_METRICS, (metric) => metrics.find(name, metric)),
     })),
     risks: RISKS.file in run.tables ? await read(RISKS) : [],
     causes: CAUSES.file in run.tables ? await read(CAUSES) : [],
@@ -79,7 +79,7 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
       must,
       metrics: collectMetricValues(RULE_METRICS, (metric) => ofScenario(`${metric}/${name}`)),
     })),
-    cost: collectMetricValues({ ...ITEM_TOTALS, ...DOWNTIME_COST }, ofScenario),
+    cost: collectMetricValues({ ...COST_TOTAL_METRICS, ...DOWNTIME_COST_METRICS }, ofScenario),
   };
   return { folder, scenario, inputs, result };
 }

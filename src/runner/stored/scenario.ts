@@ -7,14 +7,14 @@ import {
   defaultRates,
   type ExplainedValue,
   type FileTexts,
-  type Resolved,
+  type ResolvedScenario,
   scenarioHash,
 } from "../../scenario/index.ts";
 import { type ImportedValues, importedValues } from "../../scenario/load/imported-values.ts";
 import { importGapWarnings } from "../../warnings/import-gaps.ts";
 import { overrideWarning, suspectOverrides } from "../../warnings/override-paths.ts";
 import type { Warning } from "../../warnings/warning.ts";
-import { plainWarning, type ScenarioWarning, warningsOn } from "../../warnings/warnings.ts";
+import { plainWarning, type ScenarioWarning, scenarioWarnings } from "../../warnings/warnings.ts";
 
 /** The source text, overrides and resolved values of the scenario that a run simulates. */
 export interface RunScenario {
@@ -52,8 +52,8 @@ export interface RunScenario {
  * Returns the description of a scenario that is stored with its run. `model` is the compiled scenario, and
  * `file` is its original file name if it was read from a stored copy.
  */
-export function runScenario(
-  resolved: Resolved,
+export function describeScenarioForRun(
+  resolved: ResolvedScenario,
   model: Model,
   file = basename(resolved.source.fileName),
 ): RunScenario {
@@ -77,7 +77,7 @@ export function runScenario(
     warnings: () =>
       (warnings ??= [
         ...suspectOverrides(resolved).map(overrideWarning),
-        ...storedWarnings(resolved, warningsOn(resolved, model), file),
+        ...storedWarnings(resolved, scenarioWarnings(resolved, model), file),
       ]),
     gaps: () => importGapWarnings(resolved, model),
     imported: () => importedValues(resolved),
@@ -89,7 +89,7 @@ export function runScenario(
  * included file by the path that the scenario uses.
  */
 export function storedWarnings(
-  resolved: Resolved,
+  resolved: ResolvedScenario,
   warnings: readonly ScenarioWarning[],
   file: string,
 ): Warning[] {

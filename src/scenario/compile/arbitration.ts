@@ -5,12 +5,12 @@ import type { MirroredDatastore } from "../../model/datastores.ts";
 import type { Part } from "../../model/services.ts";
 import { enclosingSite, siteOfDomain } from "../../model/sites.ts";
 import type { KeyPath } from "../paths.ts";
-import type { Name } from "../schema/reference.ts";
+import type { NameAtPath } from "../schema/reference.ts";
 import type { MirrorSpec, VotingSpec } from "../schema/storage.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
 import { domainMatcher } from "./dependencies.ts";
 import { locationsOf } from "./domains/domain-graph.ts";
-import { positionsBy } from "./positions-by.ts";
+import { groupIndicesBy } from "./positions-by.ts";
 import type { RuleScope } from "./rules.ts";
 
 type MirrorFields = Omit<MirroredDatastore, "name" | "cluster">;
@@ -132,7 +132,7 @@ export function arbitrationOf(
   const placeOf = (host: number): number | undefined =>
     apart === "host" ? host : [...compilation.domainsOfHost[host]].find(matches);
   const sides = (): StorageSide[] =>
-    [...positionsBy(holders, placeOf)].map(([place = -1, positions]) => ({
+    [...groupIndicesBy(holders, placeOf)].map(([place = -1, positions]) => ({
       place: apart === "host" ? -1 : place,
       hosts: positions.map((position) => holders[position]),
     }));
@@ -162,7 +162,7 @@ export function arbitrationOf(
  */
 function monitorsOf(
   compilation: Compilation,
-  monitors: number | readonly Name[],
+  monitors: number | readonly NameAtPath[],
   holders: readonly number[],
   path: KeyPath,
 ): Part[] {
@@ -187,7 +187,7 @@ function monitorsOf(
 /** Orders `members` by taking one from each location in turn. `depth` 0 means the outermost locations. */
 function spreadOrder(compilation: Compilation, members: readonly number[], depth: number): number[] {
   const { domains, hosts } = compilation;
-  const places = positionsBy(members, (host) =>
+  const places = groupIndicesBy(members, (host) =>
     locationsOf(domains, hosts[host].requirements).at(-1 - depth),
   );
   return [...places]
@@ -205,7 +205,7 @@ function spreadOrder(compilation: Compilation, members: readonly number[], depth
 function preferredFirst<Side extends StorageSide>(
   compilation: Compilation,
   sides: readonly Side[],
-  preferred: Name | undefined,
+  preferred: NameAtPath | undefined,
   namesOf: (side: Side, position: number) => readonly number[],
 ): readonly Side[] {
   const named = preferred && compilation.names.find(preferred, ["domain"], "site")?.indices;

@@ -9,7 +9,7 @@ import type { FailureOwnerKind } from "../../model/failures.ts";
 import { crashFlagFor } from "../../model/failures.ts";
 import type { Model } from "../../model/model.ts";
 import type { ChangeSpec } from "../schema/changes.ts";
-import type { Name } from "../schema/reference.ts";
+import type { NameAtPath } from "../schema/reference.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
 import { groupsOf } from "./groups.ts";
 
@@ -109,7 +109,7 @@ function stagesOf(compilation: Compilation, { to, atOnce }: ChangeSpec): Stage[]
  * are updated one group after another. A set of identical services is split into stages of `atOnce` services.
  * An instance group with one copy per service (key `per`) gets one stage per copy.
  */
-function stagesForName({ names, scenario }: Compilation, name: Name, atOnce: number): Stage[] {
+function stagesForName({ names, scenario }: Compilation, name: NameAtPath, atOnce: number): Stage[] {
   const perService = Object.keys(scenario.clusters).flatMap((cluster) =>
     groupsOf(scenario, cluster)
       .filter(({ key, spec }) => spec.per !== undefined && [key, `${cluster}/${key}`].includes(name.name))

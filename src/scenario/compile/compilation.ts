@@ -18,12 +18,12 @@ import { type KeyPath, pathText } from "../paths.ts";
 import { type Diagnostic, SUGGESTIONS_MAX } from "../schema/config-node.ts";
 import type { DomainSpec } from "../schema/domains.ts";
 import type { FailureSpec } from "../schema/failures.ts";
-import type { Name } from "../schema/reference.ts";
+import type { NameAtPath } from "../schema/reference.ts";
 import type { Scenario } from "../schema/scenario.ts";
-import { withEnclosing } from "./domains/domain-graph.ts";
-import { nestGroups } from "./groups.ts";
+import { withAncestorDomains } from "./domains/domain-graph.ts";
+import { backingGroupsByName } from "./groups.ts";
 import type { SizeLimits } from "./limits.ts";
-import { type Candidates, candidatesWithKeywords, suggestName } from "./name-suggestions.ts";
+import { candidatesWithKeywords, type NameCandidates, suggestName } from "./name-suggestions.ts";
 import { Names } from "./names.ts";
 
 /**
@@ -56,7 +56,7 @@ export class Compilation {
   readonly limits: SizeLimits;
   readonly diagnostics: Diagnostic[] = [];
   readonly names = new Names(this);
-  readonly nestGroups: ReturnType<typeof nestGroups>;
+  readonly nestGroups: ReturnType<typeof backingGroupsByName>;
   readonly domains: (Domain & { readonly requirements: Requirement[] })[] = [];
   /** The scenario entry that each domain was created from, by domain index. */
   readonly domainSpecs: DomainSpec[] = [];
@@ -105,7 +105,7 @@ export class Compilation {
   constructor(scenario: Scenario, limits: SizeLimits) {
     this.limits = limits;
     this.scenario = scenario;
-    this.nestGroups = nestGroups(scenario);
+    this.nestGroups = backingGroupsByName(scenario);
     this.#people = Object.keys(scenario.people ?? {});
   }
 
@@ -115,7 +115,7 @@ export class Compilation {
    */
   get domainsOfHost(): readonly ReadonlySet<number>[] {
     const directly = ({ requirements }: Host) => requirements.flatMap(({ domains }) => domains);
-    this.#domainsOfHost ??= this.hosts.map((host) => new Set(withEnclosing(this, directly(host))));
+    this.#domainsOfHost ??= this.hosts.map((host) => new Set(withAncestorDomains(this, directly(host))));
     return this.#domainsOfHost;
   }
 
@@ -176,7 +176,7 @@ export class Compilation {
     path: KeyPath,
     kind: string,
     name: string,
-    known: readonly string[] | (() => Candidates),
+    known: readonly string[] | (() => NameCandidates),
     written = name,
   ): void {
     const message = `there is no ${kind} ${JSON.stringify(name)}`;
@@ -263,7 +263,7 @@ export class Compilation {
    * thing that fails, and `by` is the team that the scenario names. By default, the first team repairs
    * everything except failure domains.
    */
-  crewOf(owner: FailureOwnerKind | "change", by: Name | undefined): number {
+  crewOf(owner: FailureOwnerKind | "change", by: NameAtPath | undefined): number {
     if (by === undefined) return owner !== "domain" && this.#people.length > 0 ? 0 : -1;
     if (by.name === "nobody") return -1;
     const index = this.#people.indexOf(by.name);

@@ -8,7 +8,7 @@ import { infrastructureOnlyModel } from "../../model/causes/infrastructure.ts";
 import { withoutRandomFaults } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
 import { withSiteFactors } from "../../model/uncertainty/site-factors.ts";
-import type { Resolved } from "../load/load.ts";
+import type { ResolvedScenario } from "../load/load.ts";
 import { scenarioError } from "../load/problems.ts";
 import { isResponseMeasured } from "../load/task-response.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
@@ -31,7 +31,7 @@ import { compileOutageLog } from "./failures/recorded-outages.ts";
 import { addTriggers } from "./failures/triggers.ts";
 import { groupsOf } from "./groups.ts";
 import { addHosts } from "./hosts.ts";
-import { addInstances, addRealVms, placeNamedVms } from "./instances.ts";
+import { addInstances, addRealVms, placeVmsOnRealHosts } from "./instances.ts";
 import { hasDaemonSets, withDaemonCounts } from "./kubernetes/daemon-sets.ts";
 import { addPodNeeds } from "./kubernetes/pod-needs.ts";
 import { addWorkloads, withStaticPods } from "./kubernetes/workloads.ts";
@@ -41,7 +41,7 @@ import { checkNesting } from "./nesting.ts";
 import { ASSUMED_RESPONSE, compileCrews } from "./people.ts";
 import { addAffinityGroups, addInitialPlacement, compileRules } from "./rules.ts";
 import { compileScript } from "./script.ts";
-import { checkRecoveryObjectives, withScriptedWindows } from "./services/objectives.ts";
+import { checkRecoveryObjectives, withScriptOnlySlos } from "./services/objectives.ts";
 import { addServices, finishedServices, serviceNames } from "./services/services.ts";
 import { compileStore, storesOf, witnessOf } from "./stores.ts";
 
@@ -51,7 +51,7 @@ const ONLY = { script: withoutRandomFaults, infrastructure: infrastructureOnlyMo
  * Compiles a scenario into a model. Throws a ScenarioError that lists the inconsistencies with their
  * positions in the file.
  */
-export function compile(resolved: Resolved): Model {
+export function compile(resolved: ResolvedScenario): Model {
   const model = compileAtMedians(resolved);
   if (resolved.ranges.length === 0) return model;
   checkUncertainExtremes(resolved, runCompiler);
@@ -66,7 +66,7 @@ export function compile(resolved: Resolved): Model {
 }
 
 /** Compiles a scenario like `compile`, but into a model that does not sample its uncertain parameters. */
-export function compileAtMedians(resolved: Resolved): Model {
+export function compileAtMedians(resolved: ResolvedScenario): Model {
   const { model: assembled, compilation } = runCompiler(resolved);
   FAILURE_MODES.set(resolved, [...compilation.processGroups.values()]);
   const assumptions = compileAssumptions(resolved, compilation, assembled);
@@ -77,11 +77,11 @@ export function compileAtMedians(resolved: Resolved): Model {
  * Compiles a scenario into a single model, with each uncertain parameter fixed at the value chosen when the
  * scenario was read.
  */
-export function compileAtChosenValues(resolved: Resolved): Model {
+export function compileAtChosenValues(resolved: ResolvedScenario): Model {
   return finished(resolved, runCompiler(resolved).model);
 }
 
-function finished(resolved: Resolved, assembled: Model): Model {
+function finished(resolved: ResolvedScenario, assembled: Model): Model {
   const recoveries = assumedRecoveries(resolved, assembled);
   return withFewShapes({ ...assembled, ...(recoveries.length > 0 && { assumedRecoveries: recoveries }) });
 }
@@ -98,7 +98,7 @@ function withFewShapes(model: Model): Model {
  * Returns what each name in a scenario resolves to, by path: for example, `domains.rack.needs` resolves to
  * feed-1 and feed-2. Throws a ScenarioError if the scenario does not compile.
  */
-export function resolveNames(resolved: Resolved): ReadonlyMap<string, string> {
+export function resolveNames(resolved: ResolvedScenario): ReadonlyMap<string, string> {
   return runCompiler(resolved).compilation.resolvedNames();
 }
 
@@ -106,14 +106,14 @@ export function resolveNames(resolved: Resolved): ReadonlyMap<string, string> {
  * Caches the failure modes of each compiled scenario, so that computing its warnings does not need a second
  * compilation.
  */
-const FAILURE_MODES = new WeakMap<Resolved, readonly ProcessGroup[]>();
+const FAILURE_MODES = new WeakMap<ResolvedScenario, readonly ProcessGroup[]>();
 
 /** Returns each failure mode of a scenario with its path and its processes in the model. */
-export function failureModesOf(resolved: Resolved): readonly ProcessGroup[] {
+export function failureModesOf(resolved: ResolvedScenario): readonly ProcessGroup[] {
   return FAILURE_MODES.get(resolved) ?? [...runCompiler(resolved).compilation.processGroups.values()];
 }
 
-function runCompiler(resolved: Resolved): { model: Model; compilation: Compilation } {
+function runCompiler(resolved: ResolvedScenario): { model: Model; compilation: Compilation } {
   const { scenario, source } = resolved;
   try {
     let compilation = beginCompilation(scenario);
@@ -130,7 +130,7 @@ function runCompiler(resolved: Resolved): { model: Model; compilation: Compilati
     const selected = scenario.only === undefined ? model : ONLY[scenario.only](model);
     checkRecoveryObjectives(compilation, selected);
     compilation.stopIfInvalid();
-    return { model: withScriptedWindows(selected), compilation };
+    return { model: withScriptOnlySlos(selected), compilation };
   } catch (error) {
     if (error instanceof CompilationStopped) throw scenarioError(source, error.diagnostics);
     throw error instanceof ModelTooLargeError ? scenarioError(source, [error.diagnostic]) : error;
@@ -191,14 +191,14 @@ function checkSizes(scenario: Scenario): SizeLimits {
   return limits;
 }
 
-function assemble(compilation: Compilation, { name, scenario, record, legacy }: Resolved): Model {
+function assemble(compilation: Compilation, { name, scenario, record, legacy }: ResolvedScenario): Model {
   addSite(compilation);
   const complete = legacy && applyLegacy(compilation, legacy);
   for (const cluster of compilation.clusters.keys()) addRulesAndStores(compilation, cluster);
   for (const cluster of compilation.clusters.keys()) addWorkloads(compilation, cluster);
   addRealVms(compilation);
   addServices(compilation);
-  placeNamedVms(compilation);
+  placeVmsOnRealHosts(compilation);
   addPodNeeds(compilation);
   addCommonCauses(compilation);
   addTriggers(compilation);

@@ -6,7 +6,7 @@
 import { mean } from "../../kernel/distributions.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
 import type { Compilation } from "./compilation.ts";
-import { locationsOf, withEnclosing } from "./domains/domain-graph.ts";
+import { locationsOf, withAncestorDomains } from "./domains/domain-graph.ts";
 
 interface ControllerCandidate {
   readonly host: number;
@@ -69,7 +69,7 @@ function candidatesOf(
   const ordered = withEvenlySpacedFirst(compilation, hosts, count);
   const domainsOf = ordered.map((host) => {
     const direct = compilation.hosts[host].requirements.flatMap(({ domains }) => domains);
-    return withEnclosing(compilation, direct).filter((domain) => !ownParts.has(domain));
+    return withAncestorDomains(compilation, direct).filter((domain) => !ownParts.has(domain));
   });
   const hostsIn = new Int32Array(compilation.domains.length);
   for (const domains of domainsOf) for (const domain of domains) hostsIn[domain]++;

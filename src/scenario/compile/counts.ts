@@ -4,10 +4,10 @@
  */
 import type { DomainSpec } from "../schema/domains.ts";
 import type { HostGroupSpec } from "../schema/hosts.ts";
-import type { Places } from "../schema/places.ts";
+import type { LocationSpec } from "../schema/places.ts";
 import type { Scenario } from "../schema/scenario.ts";
 import { CHAIN_DEPTH_MAX, MODEL_LIMITS } from "./limits.ts";
-import { type Member, membersOf } from "./members.ts";
+import { type HostOrDomainMember, membersOf } from "./members.ts";
 
 /** A host that the scenario declares, before it has an index in the model. */
 export interface DeclaredHost {
@@ -16,8 +16,8 @@ export interface DeclaredHost {
    * builds it.
    */
   readonly key: string;
-  readonly member: Member;
-  readonly places: Places | undefined;
+  readonly member: HostOrDomainMember;
+  readonly places: LocationSpec | undefined;
 }
 
 export function hostKey(cluster: string, group: string, index: number): string {

@@ -2,12 +2,12 @@ import type { Requirement } from "../../model/domains.ts";
 import type { KeyPath } from "../paths.ts";
 import type { DomainSpec } from "../schema/domains.ts";
 import { effectName } from "../schema/effects.ts";
-import { KINDS } from "../schema/kinds.ts";
-import { NO_PLACE, type Places } from "../schema/places.ts";
+import { DOMAIN_KINDS } from "../schema/kinds.ts";
+import { type LocationSpec, NO_PLACE } from "../schema/places.ts";
 import type { Reference } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
 import { ancestorsOf } from "./domains/domain-graph.ts";
-import type { Member } from "./members.ts";
+import type { HostOrDomainMember } from "./members.ts";
 import { candidatesWithKeywords } from "./name-suggestions.ts";
 import type { NameMatch } from "./names.ts";
 
@@ -24,7 +24,7 @@ const REQUIREMENT_COST = 10;
  */
 export function effectOf({ kind, failures }: DomainSpec): Pick<Requirement, "effect" | "slow"> {
   const withEffect = Object.values(failures).find(({ effect }) => effect !== undefined);
-  const { effect = KINDS[kind].effect, slow } = withEffect ?? {};
+  const { effect = DOMAIN_KINDS[kind].effect, slow } = withEffect ?? {};
   return { effect, ...(slow && { slow }) };
 }
 
@@ -38,10 +38,10 @@ export function effectOf({ kind, failures }: DomainSpec): Pick<Requirement, "eff
  *
  * Error messages suggest other domains to use. `suits` filters those suggestions.
  */
-export function placesOf(
+export function locationsOfMember(
   compilation: Compilation,
-  places: Places | undefined,
-  { index, of, place }: Member,
+  places: LocationSpec | undefined,
+  { index, of, place }: HostOrDomainMember,
   isCounted: boolean,
   suits: (domain: number) => boolean = () => true,
 ): number[] {
@@ -139,7 +139,7 @@ export function requirementsForNeeds(
 export function inheritedRequirementsOf(compilation: Compilation, places: readonly number[]): Requirement[] {
   return places.flatMap((place, i) => {
     const { kind, needs = [] } = compilation.domainSpecs[place];
-    return KINDS[kind].isPlace ? requirementsForNeeds(compilation, needs, places.slice(i)) : [];
+    return DOMAIN_KINDS[kind].isPlace ? requirementsForNeeds(compilation, needs, places.slice(i)) : [];
   });
 }
 
@@ -284,7 +284,7 @@ export function checkAllInDomain(
  * `rack` if each component is in some rack. `enclosing` lists the domains of each component. With `isSingle`,
  * each component must be in exactly one domain of the kind.
  */
-export function sharedKinds(
+export function sharedDomainKinds(
   { domains }: Compilation,
   enclosing: readonly Iterable<number>[],
   isSingle = false,

@@ -55,7 +55,7 @@ export interface BackingGroup {
  * Returns all instance groups, keyed both by `cluster/group` and by `group`. An ambiguous short name maps to
  * undefined. Instances are numbered across all clusters in scenario order.
  */
-export function nestGroups(scenario: Scenario): ReadonlyMap<string, BackingGroup | undefined> {
+export function backingGroupsByName(scenario: Scenario): ReadonlyMap<string, BackingGroup | undefined> {
   const known = new Map<string, BackingGroup | undefined>();
   let next = 0;
   for (const cluster of Object.keys(scenario.clusters)) {

@@ -12,13 +12,13 @@ import {
   dedupeRequirements,
   inheritedRequirementsOf,
   locationRequirement,
-  placesOf,
+  locationsOfMember,
   requirementsForNeeds,
 } from "./dependencies.ts";
-import { withEnclosing } from "./domains/domain-graph.ts";
+import { withAncestorDomains } from "./domains/domain-graph.ts";
 import { linkRequirements } from "./domains/links.ts";
 import { addProcesses } from "./failures/processes.ts";
-import { type Member, membersOf } from "./members.ts";
+import { type HostOrDomainMember, membersOf } from "./members.ts";
 import { type BackingInstance, backingInstancesOf } from "./nesting.ts";
 import { isStorageArray } from "./stores.ts";
 
@@ -106,11 +106,11 @@ function requirementsOf(
   compilation: Compilation,
   { storage }: ClusterSpec,
   spec: HostGroupSpec,
-  member: Member,
+  member: HostOrDomainMember,
   perHost: readonly number[],
 ): Host["requirements"] {
-  const inside = placesOf(compilation, spec.in, member, true);
-  const places = withEnclosing(compilation, inside);
+  const inside = locationsOfMember(compilation, spec.in, member, true);
+  const places = withAncestorDomains(compilation, inside);
   const array = isStorageArray(storage, compilation.names)
     ? [{ names: [storage.name], path: storage.path }]
     : [];

@@ -2,7 +2,7 @@
  * Compiles the instances of a cluster: their reservations, shares and storage. Also checks that they fit on
  * the hosts.
  */
-import { fitsEmptyHost } from "../../engine/state/numa.ts";
+import { fitsNumaOfEmptyHost } from "../../engine/state/numa.ts";
 import { isNever } from "../../kernel/distributions.ts";
 import { minimumHostOf } from "../../model/host-size.ts";
 import type { Host } from "../../model/hosts.ts";
@@ -16,7 +16,7 @@ import type { StorageSpec } from "../schema/storage.ts";
 import type { GroupSpec } from "../schema/workloads.ts";
 import type { Compilation } from "./compilation.ts";
 import { domainMatcher } from "./dependencies.ts";
-import { withEnclosing } from "./domains/domain-graph.ts";
+import { withAncestorDomains } from "./domains/domain-graph.ts";
 import { addProcesses } from "./failures/processes.ts";
 import { type ExpandedGroup, groupsOf } from "./groups.ts";
 import { memoryOverheadOf } from "./overhead.ts";
@@ -213,7 +213,7 @@ function reportUnknownService(
   const matches = domainMatcher(compilation, per);
   const places = hosts.map((host) => {
     const inside = compilation.hosts[host].requirements.flatMap(({ domains }) => domains);
-    return per === "host" ? host : withEnclosing(compilation, inside).find(matches);
+    return per === "host" ? host : withAncestorDomains(compilation, inside).find(matches);
   });
   if (places.includes(undefined))
     compilation.reportUnknown(path, "service", per, Object.keys(compilation.scenario.services ?? {}));
@@ -334,7 +334,7 @@ function checkFits(
     compilation.report([...path, "reserved"], "the reservation exceeds the size of the instance");
   } else if (
     cluster.on.name !== "kubernetes" &&
-    !hosts.some((host) => host.cores >= reservedCpu && fitsEmptyHost(host, group))
+    !hosts.some((host) => host.cores >= reservedCpu && fitsNumaOfEmptyHost(host, group))
   ) {
     const what = group.numaBound ? "NUMA node has enough cores and" : "host has enough regular";
     compilation.report(path, `no ${what} memory for one instance; check "numa" and "hugePages" on the hosts`);
@@ -373,7 +373,7 @@ export function addRealVms({ scenario, names, instances }: Compilation): void {
  * cluster still has that host. If the scenario has a script, all VMs get their real hosts, because a script
  * fails particular hosts.
  */
-export function placeNamedVms({ scenario, names, instances, groups, clusters }: Compilation): void {
+export function placeVmsOnRealHosts({ scenario, names, instances, groups, clusters }: Compilation): void {
   const hasScript = (scenario.script?.lines.length ?? 0) > 0;
   for (const { vm, instance } of hasScript ? names.listedVms() : names.selectedVms()) {
     const { group, beginsOn } = instances[instance];

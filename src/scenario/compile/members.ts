@@ -2,10 +2,10 @@
  * Expands a scenario's group of hosts or domains into the individual hosts or domains (its members), with
  * their names and locations.
  */
-import type { Places } from "../schema/places.ts";
-import type { Name } from "../schema/reference.ts";
+import type { LocationSpec } from "../schema/places.ts";
+import type { NameAtPath } from "../schema/reference.ts";
 
-export interface Member {
+export interface HostOrDomainMember {
   readonly name: string;
   /**
    * The position of this host or domain in its group, from 0. The field `of` is the size of the group.
@@ -14,7 +14,7 @@ export interface Member {
   readonly index: number;
   readonly of: number;
   /** The location that the scenario explicitly assigns to this host or domain. */
-  readonly place?: Name;
+  readonly place?: NameAtPath;
 }
 
 /**
@@ -24,9 +24,9 @@ export interface Member {
  */
 export function membersOf(
   count: number,
-  places: Places | undefined,
+  places: LocationSpec | undefined,
   nameOf: (number: number) => string,
-): Member[] {
+): HostOrDomainMember[] {
   if (places?.explicit === undefined) {
     return Array.from({ length: count }, (_, index) => ({ name: nameOf(index + 1), index, of: count }));
   }

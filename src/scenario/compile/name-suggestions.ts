@@ -5,14 +5,14 @@
  */
 
 import { majority } from "../../model/structure/terms.ts";
-import { expectedOneOfText, nearest } from "../../text/nearest.ts";
+import { expectedOneOfText, mostSimilarName } from "../../text/nearest.ts";
 import { parseUnit } from "../../text/units.ts";
 import type { KeyPath } from "../paths.ts";
 import { kindOfName } from "../schema/kinds.ts";
-import { isAmount, type Phrase, phraseOf } from "../schema/reference.ts";
+import { isAmount, type MultiWordReference, parseMultiWordReference } from "../schema/reference.ts";
 
 /** The names that can be suggested at one key of a scenario. */
-export interface Candidates {
+export interface NameCandidates {
   /**
    * The names of all components and groups whose kind is allowed at this scenario key. Numbered members of a
    * group, such as `rack-1`, are omitted.
@@ -36,7 +36,7 @@ export interface Candidates {
   canVote(name: string): boolean;
 }
 
-const NONE: Candidates = {
+const NONE: NameCandidates = {
   all: [],
   names: [],
   membersOf: () => [],
@@ -48,7 +48,10 @@ const NONE: Candidates = {
  * Returns the name suggestions `others` with the keywords in `words` added at the front. The result's
  * `accepts` method treats these keywords as valid, so they can always be suggested.
  */
-export function candidatesWithKeywords(words: readonly string[], others: Candidates = NONE): Candidates {
+export function candidatesWithKeywords(
+  words: readonly string[],
+  others: NameCandidates = NONE,
+): NameCandidates {
   return {
     all: [...words, ...others.all],
     names: [...words, ...others.names],
@@ -71,8 +74,13 @@ const MEMBERS_MAX = 5;
  * Returns advice for an error message about the unknown `name` at the scenario key `path`. `written` is the
  * whole value that contains the name, such as `1 of rack`.
  */
-export function suggestName(name: string, written: string, path: KeyPath, candidates: Candidates): string {
-  const phrase = phraseOf(name) && phraseOf(written);
+export function suggestName(
+  name: string,
+  written: string,
+  path: KeyPath,
+  candidates: NameCandidates,
+): string {
+  const phrase = parseMultiWordReference(name) && parseMultiWordReference(written);
   if (phrase === undefined) return nearName(name, candidates);
   return rephrased(phrase, path, candidates) ?? expectedOneOfText(candidates.names);
 }
@@ -81,19 +89,22 @@ export function suggestName(name: string, written: string, path: KeyPath, candid
  * Returns the names in a phrase such as `1 of rack` with typos corrected, or undefined if any of them matches
  * nothing.
  */
-export function correctedPhraseNames({ names }: Phrase, candidates: Candidates): string[] | undefined {
+export function correctedPhraseNames(
+  { names }: MultiWordReference,
+  candidates: NameCandidates,
+): string[] | undefined {
   const known = names.flatMap((name) =>
     candidates.membersOf(name).length > 0 ? name : (corrected(name, candidates) ?? []),
   );
   return known.length === names.length ? [...new Set(known)] : undefined;
 }
 
-function nearName(name: string, candidates: Candidates): string {
+function nearName(name: string, candidates: NameCandidates): string {
   const near = corrected(name, candidates);
   if (near !== undefined) return `did you mean ${JSON.stringify(near)}?`;
   // For an unknown name such as `rack-9`, list the individual racks. Suggesting the group `rack` would mean
   // all of them.
-  const group = nearest(name.replace(NUMBERED, ""), candidates.all);
+  const group = mostSimilarName(name.replace(NUMBERED, ""), candidates.all);
   const members = group === undefined ? [] : candidates.membersOf(group);
   const valid = members.filter((member) => candidates.accepts([member], false));
   return expectedOneOfText(valid.length > 0 ? valid : candidates.names);
@@ -105,7 +116,7 @@ const NUMBERED = /[\s-]\d+$/;
  * Returns the valid name that the misspelled `name` probably means, keeping its cluster prefix and trailing
  * number.
  */
-function corrected(name: string, candidates: Candidates): string | undefined {
+function corrected(name: string, candidates: NameCandidates): string | undefined {
   const { names } = candidates;
   // Try the synonyms of domain kinds first: `az` means `zone`.
   const kind = /^[a-z]+$/i.test(name) ? kindOfName(name) : undefined;
@@ -117,17 +128,23 @@ function corrected(name: string, candidates: Candidates): string | undefined {
   // match `rakc` to `rack`, then append `-1` again. Searching only the valid `names` would miss `rack` if
   // this setting takes a single rack.
   const stems = number === "" ? names : candidates.all;
-  const short = nearest(stem.slice(cluster.length), stems);
+  const short = mostSimilarName(stem.slice(cluster.length), stems);
   const guesses = [
-    ...[short && `${cluster}${short}`, nearest(stem, stems), short].map((near) => near && `${near}${number}`),
+    ...[short && `${cluster}${short}`, mostSimilarName(stem, stems), short].map(
+      (near) => near && `${near}${number}`,
+    ),
     // A trailing number need not be an index. It can be part of the name of a service or group, so also
     // compare the whole name.
-    nearest(name, number === "" ? [] : names.filter((known) => /\d$/.test(known))),
+    mostSimilarName(name, number === "" ? [] : names.filter((known) => /\d$/.test(known))),
   ];
   return guesses.find((guess) => guess !== undefined && guess !== name && candidates.accepts([guess], false));
 }
 
-function rephrased(phrase: Phrase, path: KeyPath, candidates: Candidates): string | undefined {
+function rephrased(
+  phrase: MultiWordReference,
+  path: KeyPath,
+  candidates: NameCandidates,
+): string | undefined {
   const names = correctedPhraseNames(phrase, candidates);
   if (names === undefined) return undefined;
   const isItem = typeof path.at(-1) === "number";

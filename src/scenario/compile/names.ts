@@ -5,10 +5,10 @@
  */
 import type { Part } from "../../model/services.ts";
 import type { KeyPath } from "../paths.ts";
-import type { Name, Reference } from "../schema/reference.ts";
+import type { NameAtPath, Reference } from "../schema/reference.ts";
 import { isPlainVmSelector, type ListedVm, vmSelector } from "../schema/vms.ts";
 import type { SizeLimits } from "./limits.ts";
-import type { Candidates } from "./name-suggestions.ts";
+import type { NameCandidates } from "./name-suggestions.ts";
 
 export type PartKind = Part["kind"];
 
@@ -51,7 +51,13 @@ const KINDS: Readonly<Record<PartKind, string>> = {
 interface LookupReporter {
   readonly limits: SizeLimits;
   report(path: KeyPath, message: string): void;
-  reportUnknown(path: KeyPath, kind: string, name: string, known: () => Candidates, written?: string): void;
+  reportUnknown(
+    path: KeyPath,
+    kind: string,
+    name: string,
+    known: () => NameCandidates,
+    written?: string,
+  ): void;
   recordResolution(path: KeyPath, names: () => readonly string[]): void;
 }
 
@@ -118,7 +124,7 @@ export class Names {
    * instances only in `1 of web` and similar counts, or within the service's own definition.
    */
   find(
-    name: Name,
+    name: NameAtPath,
     kinds: readonly PartKind[],
     kindsText: string,
     lookup: LookupOptions = {},
@@ -138,7 +144,7 @@ export class Names {
   }
 
   #find(
-    { name, path }: Name,
+    { name, path }: NameAtPath,
     kinds: readonly PartKind[],
     kindsText: string,
     lookup: LookupOptions = {},
@@ -191,7 +197,7 @@ export class Names {
   candidates(
     kinds: readonly PartKind[],
     { referrer, reference, suits = () => true }: LookupOptions = {},
-  ): Candidates {
+  ): NameCandidates {
     const hasAmount = reference?.amount !== undefined;
     const resolved = (name: string, withAmount: boolean): NameMatch[] => {
       const meanings = this.#meanings(name, kinds, referrer, withAmount);

@@ -6,9 +6,9 @@ import type { Rule } from "../../model/rules.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { KeyPath } from "../paths.ts";
 import type { InstanceGroupSpec } from "../schema/instances.ts";
-import type { Name } from "../schema/reference.ts";
+import type { NameAtPath } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
-import { checkAllInDomain, domainMatcher, sharedKinds } from "./dependencies.ts";
+import { checkAllInDomain, domainMatcher, sharedDomainKinds } from "./dependencies.ts";
 import { locationsOf } from "./domains/domain-graph.ts";
 import { type ExpandedGroup, groupsOf } from "./groups.ts";
 import type { NameMatch } from "./names.ts";
@@ -185,7 +185,7 @@ export function numberDomainsOfHosts(
     );
   else
     checkAllInDomain(compilation, at, over, path, "hosts", () =>
-      sharedKinds(
+      sharedDomainKinds(
         compilation,
         hosts.map((host) => domainsOfHost[host]),
       ),
@@ -242,7 +242,7 @@ export function addInitialPlacement(
  * Returns the cluster's hosts that match `place`, the name of a host or failure domain. Reports an error if
  * there are none.
  */
-function requireHostsAt(compilation: Compilation, scope: RuleScope, place: Name): number[] {
+function requireHostsAt(compilation: Compilation, scope: RuleScope, place: NameAtPath): number[] {
   const matched = hostsAt(compilation, scope, place)?.hosts;
   if (matched?.length === 0)
     compilation.report(place.path, `no host of the cluster is in ${JSON.stringify(place.name)}`);
@@ -266,7 +266,7 @@ function hostsByDomain({ domainsOfHost }: Compilation, hosts: readonly number[])
 export function hostsAt(
   compilation: Compilation,
   { cluster, hosts }: RuleScope,
-  place: Name,
+  place: NameAtPath,
   suits: (hosts: number, domains: number) => boolean = (count) => count > 0,
 ): { hosts: number[]; domains: readonly number[] } | undefined {
   const { names } = compilation;

@@ -11,9 +11,9 @@ import { scopeOfInjection } from "../../model/injection/injection-points.ts";
 import type { ImpairmentPath, ScriptedEvent } from "../../model/script.ts";
 import type { Dependent } from "../../model/structure/dependents.ts";
 import type { KeyPath } from "../paths.ts";
-import { DEFRAGMENTED_DOMAIN, type EffectSpec, instanceEffectProblem } from "../schema/effects.ts";
-import type { Name } from "../schema/reference.ts";
-import type { ScriptLine } from "../schema/script.ts";
+import { DEFRAGMENTED_DOMAIN_ERROR, type EffectSpec, instanceEffectProblem } from "../schema/effects.ts";
+import type { NameAtPath } from "../schema/reference.ts";
+import type { ScriptEvent } from "../schema/script.ts";
 import type { Compilation } from "./compilation.ts";
 import { type DomainEffects, scriptedDomainEffects } from "./domains/domain-effects.ts";
 import { compileKubectl, KUBECTL_KEYS, type KubectlKey } from "./kubernetes/kubectl.ts";
@@ -56,7 +56,7 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
         'the event must occur before the end of the horizon; move it, or increase "horizon"',
       );
     if (targets === undefined) {
-      const causeOfTargets = (named: readonly Name[]): number => causeOf(compilation, named);
+      const causeOfTargets = (named: readonly NameAtPath[]): number => causeOf(compilation, named);
       return [compileKubectl(compilation, line, i, actions[0] as KubectlKey, causeOfTargets) ?? []].flat();
     }
     const isFailure = fail !== undefined;
@@ -66,7 +66,7 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
       : "host, host group or cluster";
     // If a domain and hosts share a name, the name means the domain, because the hosts can still be written
     // as `cluster/name`. A service matches only if nothing else does.
-    const kindsOf = ({ name }: Name): PartKind[] => {
+    const kindsOf = ({ name }: NameAtPath): PartKind[] => {
       if (!isFailure || Object.hasOwn(compilation.scenario.clusters, name)) return kinds;
       if (names.has(name, ["domain"])) return ["domain"];
       return names.has(name, kinds) || !names.has(name, ["service"]) ? kinds : ["service"];
@@ -216,7 +216,7 @@ function pathsOf(
 function checkFields(
   compilation: Compilation,
   path: KeyPath,
-  line: ScriptLine,
+  line: ScriptEvent,
   found: readonly NameMatch[],
 ): void {
   const refuse = (key: "for" | "mode" | "effect" | "force" | "broken", why: string) => {
@@ -235,7 +235,7 @@ function checkFields(
     refuse("effect", "failures of domains, hosts and instances");
   else if (line.effect !== undefined && isDefragmentation(line.effect)) {
     if (found.some(({ kind }) => kind === "domain"))
-      compilation.report([...path, "effect"], DEFRAGMENTED_DOMAIN);
+      compilation.report([...path, "effect"], DEFRAGMENTED_DOMAIN_ERROR);
     else if (line.for === undefined)
       compilation.report(
         [...path, "effect"],
@@ -249,7 +249,7 @@ function checkFields(
   }
 }
 
-function causeOf(compilation: Compilation, targets: readonly Name[]): number {
+function causeOf(compilation: Compilation, targets: readonly NameAtPath[]): number {
   const names = targets.map(({ name }) => name);
   const others = names.length - NAMES_IN_CAUSE + 1;
   if (others > 1) names.splice(-others, others, `${others} others`);

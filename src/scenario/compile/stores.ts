@@ -9,11 +9,11 @@ import { DATASTORE_SOFTWARE } from "../../model/domains.ts";
 import type { Part } from "../../model/services.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
 import { kindOfName } from "../schema/kinds.ts";
-import { isAmount, type Name, phraseOf } from "../schema/reference.ts";
+import { isAmount, type NameAtPath, parseMultiWordReference } from "../schema/reference.ts";
 import type { StorageSpec } from "../schema/storage.ts";
 import { arbitrationOf, compileMirror, compileRemoteArray } from "./arbitration.ts";
 import type { Compilation } from "./compilation.ts";
-import { type Candidates, candidatesWithKeywords, correctedPhraseNames } from "./name-suggestions.ts";
+import { candidatesWithKeywords, correctedPhraseNames, type NameCandidates } from "./name-suggestions.ts";
 import type { Names } from "./names.ts";
 import { hostsAt, numberDomainsOfHosts, type RuleScope } from "./rules.ts";
 
@@ -76,9 +76,9 @@ export function reportUnknownStorage(
  */
 function redundantArrays(
   written: string,
-  arrays: () => Candidates,
+  arrays: () => NameCandidates,
 ): { amount: string; names: readonly string[] } | undefined {
-  const phrase = phraseOf(written);
+  const phrase = parseMultiWordReference(written);
   if (phrase?.amount === undefined || !isAmount(phrase.amount) || phrase.amount === "all") return undefined;
   const candidates = arrays();
   const names = correctedPhraseNames(phrase, candidates);
@@ -239,7 +239,7 @@ function zonesOf(
   return new Set(holders.map((host) => zoneOfHost[host])).size > 1 ? { zoneOfHost } : {};
 }
 
-function arrayOf(compilation: Compilation, array: Name): number {
+function arrayOf(compilation: Compilation, array: NameAtPath): number {
   const found = compilation.names.find(array, ["domain"], "array")?.indices ?? [];
   if (found.length > 1)
     compilation.report(

@@ -5,7 +5,7 @@
 import { grouped } from "../../text/format/grouped.ts";
 import { parsePath } from "../paths.ts";
 import type { ExplainedValue } from "../schema/config-node.ts";
-import type { Resolved } from "./load.ts";
+import type { ResolvedScenario } from "./load.ts";
 
 export interface DefaultRate {
   /** The name of the failure's cause in results, such as "host crash" or "rack outage". */
@@ -20,7 +20,10 @@ export interface DefaultRate {
  * Returns the default and assumed failure rates of components and changes. A rate from field data is left
  * out, because the user chose it by naming its data set. Returns none if only scripted failures occur.
  */
-export function defaultRates({ assumed, scenario }: Pick<Resolved, "assumed" | "scenario">): DefaultRate[] {
+export function defaultRates({
+  assumed,
+  scenario,
+}: Pick<ResolvedScenario, "assumed" | "scenario">): DefaultRate[] {
   if (scenario.only === "script") return [];
   const rates = assumed.flatMap((value) => {
     const isUnused = isSoftwareSetting(value.path) && scenario.only === "infrastructure";

@@ -8,16 +8,23 @@ import { basename } from "node:path";
 import { z } from "zod";
 import { REFERENCED_FILES_FILE } from "../../storage/run-folder.ts";
 import { decodeText } from "../../text/decode.ts";
-import { scenarioText, TABLE_MAX } from "../input-files.ts";
+import { scenarioText, TABLE_FILE_BYTES_MAX } from "../input-files.ts";
 import type { KeyPath, RawMap } from "../paths.ts";
 import { describeValue } from "../schema/type.ts";
-import { type FileTexts, parseRaw, type Resolved, readScenario, resolveInclude, variantsIn } from "./load.ts";
-import { collectOrThrow, type Source, scenarioError } from "./problems.ts";
+import {
+  type FileTexts,
+  parseYamlMap,
+  type ResolvedScenario,
+  readScenario,
+  resolveInclude,
+  variantsIn,
+} from "./load.ts";
+import { collectOrThrow, type ScenarioSource, scenarioError } from "./problems.ts";
 import { readReferencedFile, UnreadableFileError } from "./read-file.ts";
 import { readStoredInput } from "./stored-inputs.ts";
 
 /** Reads a scenario file. Throws a ScenarioError if the file is unreadable or invalid. */
-export function loadScenario(path: string): Resolved {
+export function loadScenario(path: string): ResolvedScenario {
   return parseScenario(scenarioText(path), path);
 }
 
@@ -31,7 +38,7 @@ export function parseScenario(
   overrides: Readonly<Record<string, unknown>> = {},
   files: FileTexts = {},
   variant?: string,
-): Resolved {
+): ResolvedScenario {
   return readScenario(
     { text, fileName, ownName: scenarioNameOf(fileName), overrides, files, variant },
     { textOf: readReferencedText },
@@ -43,7 +50,7 @@ export function parseScenario(
  * is not a YAML map.
  */
 export function parseRawWithInclude(text: string, fileName: string): RawMap {
-  return resolveInclude(parseRaw(text, fileName), readReferencedText).data;
+  return resolveInclude(parseYamlMap(text, fileName), readReferencedText).data;
 }
 
 /** Returns the name of the scenario in `fileName`: the file's base name without its YAML extension. */
@@ -57,12 +64,12 @@ export function scenarioNameOf(fileName: string): string {
  */
 export function readReferencedText(
   name: string,
-  source: Source,
+  source: ScenarioSource,
   path: KeyPath,
   read: (name: string, scenario: string, maxBytes: number) => Uint8Array = readReferencedFile,
 ): string {
   try {
-    return decodeText(read(name, source.fileName, TABLE_MAX));
+    return decodeText(read(name, source.fileName, TABLE_FILE_BYTES_MAX));
   } catch (error) {
     if (!(error instanceof UnreadableFileError)) throw error;
     const stored =
@@ -83,9 +90,9 @@ export function parseVariants(
   text: string,
   fileName: string,
   overrides: Readonly<Record<string, unknown>> = {},
-): Resolved[] {
+): ResolvedScenario[] {
   const { name: _, ...changes } = overrides;
-  const main = parseRaw(text, fileName);
+  const main = parseYamlMap(text, fileName);
   const { variants } = variantsIn(
     resolveInclude(main, readReferencedText),
     scenarioNameOf(fileName),

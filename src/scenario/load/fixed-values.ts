@@ -3,7 +3,7 @@
 import { parse } from "yaml";
 import { parsePath, pathText, valueAt } from "../paths.ts";
 import type { ExplainedValue } from "../schema/config-node.ts";
-import { type Resolved, readWithOverrides } from "./load.ts";
+import { type ResolvedScenario, readWithOverrides } from "./load.ts";
 import { ScenarioError } from "./problems.ts";
 
 export interface ValueWithFixedFlag extends ExplainedValue {
@@ -24,7 +24,7 @@ const KEY_OF_TIMING: ReadonlyMap<string, string> = new Map([
  * Returns the resolved values of a scenario, with `fixed` set on those that the user cannot set by their
  * path.
  */
-export function valuesWithFixedFlags(resolved: Resolved): ValueWithFixedFlag[] {
+export function valuesWithFixedFlags(resolved: ResolvedScenario): ValueWithFixedFlag[] {
   const isRefused = refusalTest(resolved);
   return resolved.values.flatMap((row): ValueWithFixedFlag | [] => {
     const path = parsePath(row.path);
@@ -37,12 +37,14 @@ export function valuesWithFixedFlags(resolved: Resolved): ValueWithFixedFlag[] {
       return { ...row, fixed: true, ...(key && { setWith: pathText([section, name, key]) }) };
     }
     const isConditional = resolved.legacy !== undefined || (section === "services" && inner === "failover");
-    return isInternalPath(row.path) || (isConditional && isRefused(row)) ? { ...row, fixed: true } : row;
+    return isEngineParameterPath(row.path) || (isConditional && isRefused(row))
+      ? { ...row, fixed: true }
+      : row;
   });
 }
 
 /** Returns whether `path` leads to a parameter of the engine, which the platform's options determine. */
-export function isInternalPath(path: string): boolean {
+export function isEngineParameterPath(path: string): boolean {
   if (!path.includes(".policies.")) return false;
   const [section, , inner, next] = parsePath(path);
   return section === "clusters" && (inner === "policies" || (inner === "storage" && next === "policies"));
@@ -53,7 +55,7 @@ export function isInternalPath(path: string): boolean {
  * because no fixed rule applies. The valid `failover` keys depend on the service's other keys, and 0.1.0
  * scenarios accept different paths.
  */
-function refusalTest({ asWritten }: Resolved): (row: ExplainedValue) => boolean {
+function refusalTest({ asWritten }: ResolvedScenario): (row: ExplainedValue) => boolean {
   return ({ path, value }) => {
     try {
       readWithOverrides(asWritten, { ...asWritten.overrides, [path]: parse(value) });

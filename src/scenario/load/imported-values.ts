@@ -1,7 +1,7 @@
 /** Distinguishes the values that an import wrote from those that the user supplied. */
 import { asMap, type KeyPath, valueAt } from "../paths.ts";
-import type { Resolved } from "./load.ts";
-import type { Source } from "./problems.ts";
+import type { ResolvedScenario } from "./load.ts";
+import type { ScenarioSource } from "./problems.ts";
 
 export interface ImportedValues {
   /** Returns the value at `path` in the imported estate file, ignoring overlays, variants and overrides. */
@@ -14,10 +14,10 @@ export interface ImportedValues {
  * Returns a lookup of the values in the scenario's imported estate, which is identified as the file that
  * defines the import's `gaps`. Returns undefined if the scenario has no gaps.
  */
-export function importedValues({ source, written }: Resolved): ImportedValues | undefined {
+export function importedValues({ source, written }: ResolvedScenario): ImportedValues | undefined {
   const [first] = Object.keys(asMap(written.gaps));
   if (first === undefined) return undefined;
-  const fileAt = (path: KeyPath): Source => source.includedAt?.(path) ?? source;
+  const fileAt = (path: KeyPath): ScenarioSource => source.includedAt?.(path) ?? source;
   const estate = fileAt(["gaps", first, "text"]);
   const data = estate.data ?? estate.document.toJS();
   return {

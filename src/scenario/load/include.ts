@@ -6,12 +6,12 @@
 import { isMap, type KeyPath, type RawMap, valueAt } from "../paths.ts";
 import { otherSpelling } from "../renamed-keys.ts";
 import { scenario } from "../schema/scenario.ts";
-import { locateAll, ScenarioError, type Source, scenarioError } from "./problems.ts";
+import { locateDiagnostics, ScenarioError, type ScenarioSource, scenarioError } from "./problems.ts";
 import { withResizedHosts } from "./resized-hosts.ts";
 
 /** The unvalidated data of a YAML file, with the source that is needed to report positions in it. */
-export interface Parsed {
-  readonly file: Source;
+export interface ParsedScenarioFile {
+  readonly file: ScenarioSource;
   readonly data: RawMap;
   /** The data of the included file alone, if `data` has been merged over it. */
   readonly included?: RawMap;
@@ -21,7 +21,7 @@ export interface Parsed {
  * Returns the name of the included file, if there is one. Throws a ScenarioError if the scenario key
  * `include` is not a file name.
  */
-function includedName({ file, data: { include } }: Parsed): string | undefined {
+function includedName({ file, data: { include } }: ParsedScenarioFile): string | undefined {
   if (include === undefined || (typeof include === "string" && include.trim() !== "")) return include;
   const message = "expected a single file name, as in `include: estate.yaml`";
   throw scenarioError(file, [{ path: ["include"], message }]);
@@ -31,7 +31,7 @@ function includedName({ file, data: { include } }: Parsed): string | undefined {
  * Reads a file that `source` includes, and returns a function that parses it. `name` is the file's path
  * relative to the outermost scenario file, and `fileName` is the path that error messages show.
  */
-type IncludeReader = (name: string, fileName: string, source: Source) => () => Parsed;
+type IncludeReader = (name: string, fileName: string, source: ScenarioSource) => () => ParsedScenarioFile;
 
 /** The maximum length of a chain of includes. */
 const INCLUDES_MAX = 10;
@@ -43,10 +43,10 @@ const INCLUDES_MAX = 10;
  * outermost one to `main`.
  */
 export function withIncluded(
-  main: Parsed,
+  main: ParsedScenarioFile,
   read: IncludeReader,
   chain: readonly string[] = [main.file.fileName.slice(folderOf(main.file.fileName).length)],
-): Parsed {
+): ParsedScenarioFile {
   const written = includedName(main);
   if (written === undefined) return main;
   const name =
@@ -58,7 +58,7 @@ export function withIncluded(
     const message = isCycle
       ? `the includes form a cycle: ${[...chain, name].join(" includes ")}; remove one of them`
       : `includes nest more than ${INCLUDES_MAX} deep; merge some of the files`;
-    throw new ScenarioError(locateAll(main.file, [{ path: ["include"], message }]));
+    throw new ScenarioError(locateDiagnostics(main.file, [{ path: ["include"], message }]));
   }
   const own = scenarioIn(main.file, name, read(name, folderOf(main.file.fileName) + written, main.file));
   const base = withIncluded(own, read, [...chain, name]);
@@ -80,10 +80,10 @@ export function withIncluded(
  */
 export function readFileViaIncludeFolders(
   name: string,
-  source: Source,
+  source: ScenarioSource,
   path: KeyPath,
   includes: readonly string[],
-  textOf: (name: string, source: Source, path: KeyPath) => string,
+  textOf: (name: string, source: ScenarioSource, path: KeyPath) => string,
 ): string {
   const owner = source
     .includedAt?.(source.writtenAt?.(path) ?? path)
@@ -118,14 +118,18 @@ function simplified(name: string): string {
   return steps.join("/");
 }
 
-function scenarioIn(source: Source, name: string, parse: () => Parsed): Parsed {
+function scenarioIn(
+  source: ScenarioSource,
+  name: string,
+  parse: () => ParsedScenarioFile,
+): ParsedScenarioFile {
   const refused = (why: string) =>
     new ScenarioError(
-      locateAll(source, [
+      locateDiagnostics(source, [
         { path: ["include"], message: `${JSON.stringify(name)} is not a scenario: ${why}` },
       ]),
     );
-  let parsed: Parsed;
+  let parsed: ParsedScenarioFile;
   try {
     parsed = parse();
   } catch (error) {
@@ -139,7 +143,7 @@ function scenarioIn(source: Source, name: string, parse: () => Parsed): Parsed {
   const file = { ...parsed.file, isIncluded: true, data };
   const unknownKey = Object.keys(data).find((key) => !Object.hasOwn(scenario.settings ?? {}, key));
   if (unknownKey !== undefined) {
-    const [{ line, column }] = locateAll(file, [{ path: [unknownKey], message: "", atKey: true }]);
+    const [{ line, column }] = locateDiagnostics(file, [{ path: [unknownKey], message: "", atKey: true }]);
     throw refused(`it has an unknown key at ${file.fileName}:${line}:${column}`);
   }
   return { file, data };

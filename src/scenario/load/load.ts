@@ -3,30 +3,30 @@
  * value.
  */
 import { isLegacy } from "../../compat/scenario/detect.ts";
-import { effectiveByOldPath, effectiveValues } from "../../compat/scenario/explained.ts";
-import { type Legacy, openLegacy } from "../../compat/scenario/open.ts";
+import { effectiveValues, oldScenarioWithDefaults } from "../../compat/scenario/explained.ts";
+import { type LegacyScenario, openLegacy } from "../../compat/scenario/open.ts";
 import type { WrittenScenario } from "../../model/uncertainty/uncertain-parameters.ts";
-import { positionsBy } from "../compile/positions-by.ts";
+import { groupIndicesBy } from "../compile/positions-by.ts";
 import { isMap, type KeyPath, parsePath, pathText, type RawMap, valueAt } from "../paths.ts";
 import { withColdStarts } from "../schema/cold-starts.ts";
 import { ConfigNode, type Diagnostic, type ExplainedValue, ReadContext } from "../schema/config-node.ts";
 import { managementDefaults } from "../schema/management.ts";
 import { withPlatformSoftware } from "../schema/platform-software.ts";
 import { type Scenario, scenario as scenarioType } from "../schema/scenario.ts";
-import { shortText } from "../schema/type.ts";
+import { formatValueForDisplay } from "../schema/type.ts";
 import type { TranslationNote } from "../translation/draft.ts";
-import { translationHint, withTranslation } from "../translation/translate.ts";
+import { applyWithTranslation, translationHint } from "../translation/translate.ts";
 import { type QuantileChooser, substituteRanges, type WrittenRange } from "../uncertainty/ranges.ts";
-import { withoutReplacedRanges } from "../uncertainty/replaced-ranges.ts";
-import { type Parsed, readFileViaIncludeFolders, withIncluded } from "./include.ts";
-import { type OutageRecord, readOutages } from "./outage-record.ts";
+import { withoutDoubleCountedRanges } from "../uncertainty/replaced-ranges.ts";
+import { type ParsedScenarioFile, readFileViaIncludeFolders, withIncluded } from "./include.ts";
+import { type OutageRecord, readOutageRecord } from "./outage-record.ts";
 import { applyOverrides } from "./overrides.ts";
-import { ScenarioError, type Source, scenarioError, syntaxError } from "./problems.ts";
+import { ScenarioError, type ScenarioSource, scenarioError, syntaxError } from "./problems.ts";
 import { withoutRemovedServices } from "./removed-services.ts";
 import { withResizedHosts } from "./resized-hosts.ts";
-import { taskResponses } from "./task-response.ts";
+import { defaultResponseTimeRows } from "./task-response.ts";
 import { unresolvedNamesIn } from "./unresolved-names.ts";
-import { takeVariants, type WithVariants, writtenInVariant } from "./variants.ts";
+import { type BaselineAndVariants, splitOffVariants, variantPathMapper } from "./variants.ts";
 import { checkDocument, parseYaml } from "./yaml.ts";
 
 /**
@@ -38,7 +38,7 @@ export type FileTexts = Readonly<Record<string, string>>;
  * A scenario that has been parsed, validated and completed with defaults. Its `source` lets later checks
  * report positions in the file.
  */
-export interface Resolved {
+export interface ResolvedScenario {
   /** The name of the variant, or else the base name of the scenario's file. */
   readonly name: string;
   readonly scenario: Scenario;
@@ -62,7 +62,7 @@ export interface Resolved {
    * parameters.
    */
   readonly asWritten: WrittenScenario;
-  readonly source: Source;
+  readonly source: ScenarioSource;
   /** Notes on how the `translate` key moved the scenario to another platform, if the variant has that key. */
   readonly translation?: readonly TranslationNote[];
   /** The log of real outages that the scenario replays as scripted events, if it names one. */
@@ -84,7 +84,7 @@ export interface Resolved {
    * Extra data that is present only for a file in the 0.1.0 scenario format. In that case `written` and `raw`
    * use the old syntax, and `scenario` holds only the settings that the current format can express.
    */
-  readonly legacy?: Legacy;
+  readonly legacy?: LegacyScenario;
 }
 
 interface ReadOptions {
@@ -92,7 +92,7 @@ interface ReadOptions {
    * Returns the text of a file that was not supplied with the scenario. `path` is where the scenario names
    * the file.
    */
-  readonly textOf?: (name: string, source: Source, path: KeyPath) => string;
+  readonly textOf?: (name: string, source: ScenarioSource, path: KeyPath) => string;
   /**
    * Returns the quantile, from 0 to 1, at which to fix a parameter that the scenario gives as an uncertain
    * range. The default is 0.5, the median.
@@ -104,16 +104,16 @@ interface ReadOptions {
   readonly forConversion?: boolean;
 }
 
-const SOURCES = new WeakMap<WrittenScenario, Parsed["file"]>();
+const SOURCES = new WeakMap<WrittenScenario, ParsedScenarioFile["file"]>();
 
 /**
  * Parses a scenario's YAML and caches the syntax tree, because the scenario is read again for every sample of
  * its uncertain parameters.
  */
-function parsedOnce(written: WrittenScenario): Parsed {
+function parsedOnce(written: WrittenScenario): ParsedScenarioFile {
   const known = SOURCES.get(written);
   if (known !== undefined) return { file: known, data: plainData(known) };
-  const parsed = parseRaw(written.text, written.fileName);
+  const parsed = parseYamlMap(written.text, written.fileName);
   SOURCES.set(written, parsed.file);
   return parsed;
 }
@@ -125,7 +125,7 @@ export function readWithOverrides(
   written: WrittenScenario,
   overrides: WrittenScenario["overrides"],
   options?: ReadOptions,
-): Resolved {
+): ResolvedScenario {
   const other = { ...written, overrides };
   SOURCES.set(other, SOURCES.get(written) ?? parsedOnce(written).file);
   return readScenario(other, options);
@@ -135,10 +135,10 @@ export function readWithOverrides(
 export function readScenario(
   scenarioText: WrittenScenario,
   { textOf = throwMissingFile, levelOf = () => 0.5, forConversion = false }: ReadOptions = {},
-): Resolved {
+): ResolvedScenario {
   const { text, fileName, ownName, overrides, files: fileTexts, variant } = scenarioText;
   const files = { ...fileTexts };
-  const textAt = (name: string, source: Source, path: KeyPath) => {
+  const textAt = (name: string, source: ScenarioSource, path: KeyPath) => {
     if (!Object.hasOwn(files, name)) files[name] = textOf(name, source, path);
     return files[name];
   };
@@ -149,7 +149,9 @@ export function readScenario(
   // Fall back on the variants as written in the file, so that the selected variant still applies if a
   // caller's override has removed it from `variants`.
   const changes =
-    variant === undefined ? {} : (variants.get(variant) ?? takeVariants(data, ownName).variants.get(variant));
+    variant === undefined
+      ? {}
+      : (variants.get(variant) ?? splitOffVariants(data, ownName).variants.get(variant));
   if (changes === undefined)
     throw scenarioError(file, [
       { path: ["variants"], message: `there is no variant ${JSON.stringify(variant)}`, atKey: true },
@@ -157,13 +159,13 @@ export function readScenario(
   const inFile = {
     ...file,
     variant,
-    writtenAt: writtenInVariant(variant ?? "", changes, base),
+    writtenAt: variantPathMapper(variant ?? "", changes, base),
     hintAt: (path: KeyPath) => translationHint(base, changes, path),
   };
   const { name = variant ?? (isOld ? data.name : ownName), ...others } = overrides;
   const ofBase = Object.entries(others).filter(([path]) => !isOfVariants(path));
   const all = { ...changes, ...Object.fromEntries(ofBase) };
-  const { written: edited, notes } = withTranslation(inFile, base, all, (data, own) =>
+  const { written: edited, notes } = applyWithTranslation(inFile, base, all, (data, own) =>
     changed(file, data, own),
   );
   const written = isOld ? edited : withResizedHosts(edited, included ? [included, base] : [base]);
@@ -194,20 +196,21 @@ export function readScenario(
       Object.keys(files),
       textOf,
     );
-  const record = recorded && readOutages(recorded, files[recorded.file]);
+  const record = recorded && readOutageRecord(recorded, files[recorded.file]);
   if (Array.isArray(record)) throw scenarioError(source, record);
   const aboveRanges = new Set(
     ranges.flatMap(({ path }) => path.map((_, i) => pathText(path.slice(0, i + 1)))),
   );
-  const read = withoutReplacedRanges([...context.values, ...taskResponses(scenario)], ranges).map((value) =>
-    aboveRanges.has(value.path) ? withRanges(value, written) : value,
-  );
+  const read = withoutDoubleCountedRanges(
+    [...context.values, ...defaultResponseTimeRows(scenario)],
+    ranges,
+  ).map((value) => (aboveRanges.has(value.path) ? withRanges(value, written) : value));
   const values = bySection(legacy === undefined ? read : effectiveValues(legacy, scenario, read));
   return {
     name: String(name),
     scenario,
     written,
-    raw: legacy === undefined ? context.raw : effectiveByOldPath(legacy, values),
+    raw: legacy === undefined ? context.raw : oldScenarioWithDefaults(legacy, values),
     values,
     // Merge both lists, because they differ for a scenario in the 0.1.0 format. There, `values` omits every
     // hosted control plane tenant but the first, and it adds 0.1.0 settings that override rows of `read`.
@@ -233,12 +236,12 @@ export function readScenario(
  * Changes at or under `variants` affect the result. For example, `{variants: null}` removes all variants.
  */
 export function variantsIn(
-  { file, data }: Parsed,
+  { file, data }: ParsedScenarioFile,
   ownName: string,
   overrides: WrittenScenario["overrides"],
-): WithVariants {
+): BaselineAndVariants {
   const variantOverrides = Object.entries(overrides).filter(([path]) => isOfVariants(path));
-  return takeVariants(
+  return splitOffVariants(
     variantOverrides.length === 0 ? data : changed(file, data, Object.fromEntries(variantOverrides)),
     ownName,
   );
@@ -249,7 +252,10 @@ function isOfVariants(path: string): boolean {
 }
 
 /** Returns the parsed file `main` merged with the files that it includes. */
-export function resolveInclude(main: Parsed, textOf: NonNullable<ReadOptions["textOf"]>): Parsed {
+export function resolveInclude(
+  main: ParsedScenarioFile,
+  textOf: NonNullable<ReadOptions["textOf"]>,
+): ParsedScenarioFile {
   if (isLegacy(main.data)) return main;
   return withIncluded(main, (name, fileName, source) => {
     // The included file is read from the folder of `main`, but an error points at the `include` key that
@@ -259,7 +265,7 @@ export function resolveInclude(main: Parsed, textOf: NonNullable<ReadOptions["te
       source === main.file ? source : { ...main.file, includedAt: () => ({ ...source, isIncluded: false }) },
       ["include"],
     );
-    return () => parseRaw(text, fileName);
+    return () => parseYamlMap(text, fileName);
   });
 }
 
@@ -268,11 +274,11 @@ export function resolveInclude(main: Parsed, textOf: NonNullable<ReadOptions["te
  * `5y..20y`. The row's original value, the median, moves to `standsFor`.
  */
 function withRanges(explained: ExplainedValue, written: RawMap): ExplainedValue {
-  const value = shortText(valueAt(written, parsePath(explained.path)));
+  const value = formatValueForDisplay(valueAt(written, parsePath(explained.path)));
   return { ...explained, value, standsFor: `median ${explained.value}` };
 }
 
-function throwMissingFile(name: string, source: Source, path: KeyPath): string {
+function throwMissingFile(name: string, source: ScenarioSource, path: KeyPath): string {
   const message = `${JSON.stringify(name)} was not saved or supplied with the scenario`;
   throw scenarioError(source, [{ path, message }]);
 }
@@ -281,7 +287,7 @@ function throwMissingFile(name: string, source: Source, path: KeyPath): string {
  * Parses YAML text into unvalidated maps, lists and scalars. Throws a ScenarioError if it is not a valid YAML
  * map.
  */
-export function parseRaw(text: string, fileName: string, notAMap?: string): Parsed {
+export function parseYamlMap(text: string, fileName: string, notAMap?: string): ParsedScenarioFile {
   const file = parseYaml(text, fileName);
   const error = syntaxError(file);
   if (error !== undefined) throw error;
@@ -291,7 +297,7 @@ export function parseRaw(text: string, fileName: string, notAMap?: string): Pars
 
 /** Returns `values` grouped by section, in the order in which the sections first occur. */
 function bySection(values: readonly ExplainedValue[]): ExplainedValue[] {
-  return [...positionsBy(values, ({ section }) => section).values()].flatMap((indices) =>
+  return [...groupIndicesBy(values, ({ section }) => section).values()].flatMap((indices) =>
     indices.map((i) => values[i]),
   );
 }
@@ -303,7 +309,7 @@ function bySection(values: readonly ExplainedValue[]): ExplainedValue[] {
  */
 const OLD_KEY_ERRORS_MAX = 5;
 
-function validationError(source: Source, diagnostics: readonly Diagnostic[]): ScenarioError {
+function validationError(source: ScenarioSource, diagnostics: readonly Diagnostic[]): ScenarioError {
   const old = diagnostics.filter(({ isOld }) => isOld);
   const { problems } = scenarioError(source, old.length > OLD_KEY_ERRORS_MAX ? old : diagnostics);
   if (old.length <= OLD_KEY_ERRORS_MAX) return new ScenarioError(problems);
@@ -316,7 +322,7 @@ function validationError(source: Source, diagnostics: readonly Diagnostic[]): Sc
 
 /** Converts the YAML document to plain maps, lists and scalars. Throws a ScenarioError unless it is a map. */
 function plainData(
-  source: Source,
+  source: ScenarioSource,
   notAMap = "a scenario must be a YAML map with keys such as clusters and services",
 ): RawMap {
   const errorWith = (message: string) => scenarioError(source, [{ path: [], message }]);
@@ -332,7 +338,11 @@ function plainData(
   return data;
 }
 
-function changed(source: Source, written: RawMap, overrides: Readonly<Record<string, unknown>>): RawMap {
+function changed(
+  source: ScenarioSource,
+  written: RawMap,
+  overrides: Readonly<Record<string, unknown>>,
+): RawMap {
   try {
     return applyOverrides(written, overrides);
   } catch (error) {

@@ -2,13 +2,13 @@
  * Produces the notes that `quorate validate` prints about important defaults that the scenario does not
  * mention.
  */
-import type { Resolved } from "./load.ts";
+import type { ResolvedScenario } from "./load.ts";
 
 /**
  * Returns one-sentence notes about defaults that the user may have overlooked in a scenario and its variants,
  * such as default instance sizes.
  */
-export function notesOnDefaults(base: Resolved, variants: readonly Resolved[]): string[] {
+export function notesOnDefaults(base: ResolvedScenario, variants: readonly ResolvedScenario[]): string[] {
   return [
     ...(base.translation ?? []).map(({ text }) => text),
     ...defaultSizeNotes(base),
@@ -20,7 +20,7 @@ export function notesOnDefaults(base: Resolved, variants: readonly Resolved[]): 
  * Returns a note that lists the instance groups with a default size, because sizes decide whether a cluster
  * has free capacity.
  */
-function defaultSizeNotes({ values }: Resolved): string[] {
+function defaultSizeNotes({ values }: ResolvedScenario): string[] {
   const defaulted = new Map<string, string[]>();
   for (const { path, value, origin } of values) {
     const [, group, key] = /^clusters\..+\.instances\.(.+)\.(cpu|memory)$/.exec(path) ?? [];
@@ -35,7 +35,7 @@ function defaultSizeNotes({ values }: Resolved): string[] {
  * Returns a note for each cluster that `variant` moves to a platform that does not restart instances by
  * default, because the cluster then silently loses automatic recovery.
  */
-function lostRecovery(base: Resolved, variant: Resolved): string[] {
+function lostRecovery(base: ResolvedScenario, variant: ResolvedScenario): string[] {
   return Object.entries(variant.scenario.clusters).flatMap(([name, { on, recovery }]) => {
     const before = base.scenario.clusters[name];
     if (before === undefined || before.on === on) return [];

@@ -1,5 +1,5 @@
 /** Reads the outage log that a scenario's script replays. */
-import { hostSpellings } from "../../text/host-names.ts";
+import { canonicalHostNames } from "../../text/host-names.ts";
 import type { Log } from "../logs/log.ts";
 import { componentNamesInLog, outagesByPart } from "../logs/outages.ts";
 import { logNameTranslator } from "../logs/part-names.ts";
@@ -22,7 +22,7 @@ export interface OutageRecord {
 /**
  * Parses `text` as the outage log that `spec` describes. Returns diagnostics instead if the log is invalid.
  */
-export function readOutages(spec: OutageLogSpec, text: string): OutageRecord | Diagnostic[] {
+export function readOutageRecord(spec: OutageLogSpec, text: string): OutageRecord | Diagnostic[] {
   const { file, part, start, end, duration, unit, dates, step } = spec;
   const diagnostic = (message: string): Diagnostic => ({
     path: ["script", "file"],
@@ -69,7 +69,7 @@ export function readOutages(spec: OutageLogSpec, text: string): OutageRecord | D
 export function outageRecordNotes({ log, spec }: OutageRecord): string[] {
   if (log.watched === undefined) return [...log.notes];
   const renamed = logNameTranslator(spec.names ?? {});
-  const spellings = hostSpellings(componentNamesInLog(log).map(renamed));
+  const spellings = canonicalHostNames(componentNamesInLog(log).map(renamed));
   const { notes } = outagesByPart(log, (name) => spellings.get(renamed(name)), UNOBSERVED_IN_REPLAY);
   return [...log.notes, ...notes];
 }

@@ -17,7 +17,7 @@ import {
   type YAMLMap,
 } from "yaml";
 import { InputError } from "../../input-error.ts";
-import { shortened, utf8ByteLength } from "../../text/visible.ts";
+import { escapeAndTruncate, utf8ByteLength } from "../../text/visible.ts";
 import { type KeyPath, pathText } from "../paths.ts";
 import type { Diagnostic } from "../schema/config-node.ts";
 import { redact } from "./redact.ts";
@@ -48,7 +48,7 @@ interface Quote {
 /**
  * The text of a scenario file, with the syntax tree and line index that are needed to report positions in it.
  */
-export interface Source {
+export interface ScenarioSource {
   /** Returns extra advice to append to the message of an error at `path`, if there is any. */
   readonly hintAt?: (path: KeyPath) => string | undefined;
   readonly fileName: string;
@@ -61,7 +61,7 @@ export interface Source {
    */
   readonly writtenAt?: (path: KeyPath) => KeyPath;
   /** Returns the source of the included file if the value at `path` was written there. */
-  readonly includedAt?: (path: KeyPath) => Source | undefined;
+  readonly includedAt?: (path: KeyPath) => ScenarioSource | undefined;
   readonly isIncluded?: boolean;
   /** The unvalidated data of an included file. */
   readonly data?: unknown;
@@ -125,9 +125,9 @@ function byPosition(a: Problem, b: Problem): number {
  * Returns a ScenarioError for `diagnostics`, sorted by position. Messages about an included file are
  * redacted.
  */
-export function scenarioError(source: Source, diagnostics: readonly Diagnostic[]): ScenarioError {
+export function scenarioError(source: ScenarioSource, diagnostics: readonly Diagnostic[]): ScenarioError {
   const problems = diagnostics.map((diagnostic) => {
-    const [located, hint] = [locate(source, diagnostic, true), source.hintAt?.(diagnostic.path)];
+    const [located, hint] = [locateDiagnostic(source, diagnostic, true), source.hintAt?.(diagnostic.path)];
     const problem = hint
       ? { ...located, message: `${located.message.replace(/(?<!\?)$/, ".")} ${hint}` }
       : located;
@@ -150,8 +150,8 @@ export function diagnosticCodeOf(problem: Problem): Diagnostic["code"] {
  * `scenarioError`, it does not hide text from included files, which could be secret. Use it only for warnings
  * and for messages that repeat nothing from the file.
  */
-export function locateAll(source: Source, diagnostics: readonly Diagnostic[]): Problem[] {
-  return sortedUnique(diagnostics.map((diagnostic) => locate(source, diagnostic)));
+export function locateDiagnostics(source: ScenarioSource, diagnostics: readonly Diagnostic[]): Problem[] {
+  return sortedUnique(diagnostics.map((diagnostic) => locateDiagnostic(source, diagnostic)));
 }
 
 function sortedUnique(problems: Problem[]): Problem[] {
@@ -167,7 +167,7 @@ const YAML_MESSAGES: Readonly<Record<string, string>> = {
  * Returns the first error or warning of the YAML parser, if any, since later ones usually follow from it. An
  * error about a non-string key is usually a side effect too, so it is returned only if there is no other.
  */
-export function syntaxError(source: Source): ScenarioError | undefined {
+export function syntaxError(source: ScenarioSource): ScenarioError | undefined {
   const errors = [...source.document.errors, ...source.document.warnings];
   const first = errors.find(({ code }) => code !== "NON_STRING_KEY") ?? errors[0];
   if (first === undefined) return undefined;
@@ -177,12 +177,16 @@ export function syntaxError(source: Source): ScenarioError | undefined {
     ? 'brackets are not allowed after "of"; join the names with +, as in 1 of feed + battery'
     : YAML_MESSAGES[code];
   // Drop everything after the colon, where the parser quotes the rest of the source line.
-  return errorAt(source, pos[0], advice ?? shortened(message.replace(/(?<=\w): .*/s, ""), MESSAGE_MAX));
+  return errorAt(
+    source,
+    pos[0],
+    advice ?? escapeAndTruncate(message.replace(/(?<=\w): .*/s, ""), MESSAGE_MAX),
+  );
 }
 
 /** Returns a ScenarioError at the character `offset` of the source text. */
 export function errorAt(
-  source: Pick<Source, "fileName" | "lines">,
+  source: Pick<ScenarioSource, "fileName" | "lines">,
   offset: number,
   message: string,
   code?: Diagnostic["code"],
@@ -193,14 +197,17 @@ export function errorAt(
 }
 
 /** Returns a ScenarioError that points at and quotes the YAML node `invalid`. */
-export function errorAtNode(source: Source, invalid: Node, message: string): ScenarioError {
+export function errorAtNode(source: ScenarioSource, invalid: Node, message: string): ScenarioError {
   const [problem] = errorAt(source, startOf(invalid) ?? 0, message).problems;
   const quote = invalid === source.document.contents ? undefined : quoteOf(source, { invalid });
   return new ScenarioError([{ ...problem, ...(quote && { quote }) }]);
 }
 
 /** Returns the line and column of a character `offset`, both counted from 1. */
-function positionOf({ lines }: Pick<Source, "lines">, offset: number): { line: number; column: number } {
+function positionOf(
+  { lines }: Pick<ScenarioSource, "lines">,
+  offset: number,
+): { line: number; column: number } {
   const { line, col } = lines.linePos(offset);
   return { line: Math.max(1, line), column: Math.max(1, col) };
 }
@@ -209,8 +216,8 @@ function positionOf({ lines }: Pick<Source, "lines">, offset: number): { line: n
  * Adds the file, line and column to a diagnostic. If `isError` is set and the problem is in an included file,
  * text from that file is removed from the message.
  */
-export function locate(
-  source: Source,
+export function locateDiagnostic(
+  source: ScenarioSource,
   { path: found, message, atKey = false }: Diagnostic,
   isError = false,
 ): Problem {
@@ -228,7 +235,7 @@ export function locate(
     file: written.fileName,
     ...positionOf(written, startOf(spot.invalid ?? written.document.contents) ?? 0),
     path: pathText(isHidden && isKeyInvalid ? path.slice(0, -1) : path),
-    message: shortened(
+    message: escapeAndTruncate(
       isHidden
         ? redact(
             message,
@@ -264,7 +271,7 @@ interface Spot {
  * setting is missing, the error goes on the nearest parent key. For example, a missing `hosts.esx.count` is
  * reported at `esx`.
  */
-function spotOf({ document }: Source, path: KeyPath, atKey: boolean): Spot {
+function spotOf({ document }: ScenarioSource, path: KeyPath, atKey: boolean): Spot {
   let node: unknown = document.contents;
   let key: unknown;
   for (const step of path) {
@@ -287,14 +294,17 @@ function spotOf({ document }: Source, path: KeyPath, atKey: boolean): Spot {
 const QUOTED_KEY_MAX = 20;
 const QUOTED_VALUE_MAX = 50;
 
-function quoteOf({ text }: Source, spot: Spot): Quote | undefined {
+function quoteOf({ text }: ScenarioSource, spot: Spot): Quote | undefined {
   const [key, invalid] = [spot.key, spot.invalid].map((node) => {
     const written = isNode(node) && node.range ? text.slice(node.range[0], node.range[1]) : "\n";
     // A node that spans several lines is not quoted, because it can contain comments.
     return written.includes("\n") ? undefined : written;
   });
   if (!invalid) return undefined;
-  return { ...(key && { key: shortened(key, QUOTED_KEY_MAX) }), wrong: shortened(invalid, QUOTED_VALUE_MAX) };
+  return {
+    ...(key && { key: escapeAndTruncate(key, QUOTED_KEY_MAX) }),
+    wrong: escapeAndTruncate(invalid, QUOTED_VALUE_MAX),
+  };
 }
 
 /** Returns the key and value nodes at `step` in a map. For a list item, both are the item itself. */
@@ -333,8 +343,8 @@ const STORED_MESSAGE_MAX = 1000;
  * Formats a problem as `file:line:column path: message`, followed by the invalid value with a caret under it.
  */
 function formatProblem({ file, line, column, path, message, variant, quote }: Problem): string {
-  const where = variant === undefined ? "" : `in variant ${shortened(variant, PATH_MAX)}: `;
-  const head = `${file}:${line}:${column} ${where}${path === "" ? "" : `${shortened(path, PATH_MAX)}: `}${shortened(message, MESSAGE_MAX)}`;
+  const where = variant === undefined ? "" : `in variant ${escapeAndTruncate(variant, PATH_MAX)}: `;
+  const head = `${file}:${line}:${column} ${where}${path === "" ? "" : `${escapeAndTruncate(path, PATH_MAX)}: `}${escapeAndTruncate(message, MESSAGE_MAX)}`;
   if (quote === undefined) return head;
   const number = String(line).padStart(5);
   const key = quote.key === undefined ? "" : `${quote.key}: `;

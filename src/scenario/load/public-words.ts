@@ -1,13 +1,13 @@
 /** Lists the words that an error about an included file may show, even though the file contains them. */
 import { isMap } from "../paths.ts";
-import { KINDS } from "../schema/kinds.ts";
+import { DOMAIN_KINDS } from "../schema/kinds.ts";
 import { jsonSchema } from "../schema/scenario.ts";
 
 /**
  * Matches each word in a message or a YAML scalar. A word may contain digits, dots, hyphens and percent
  * signs.
  */
-export const WORD = /[\p{L}\p{N}_](?:[\p{L}\p{N}_.%-]*[\p{L}\p{N}_%])?/gu;
+export const WORD_PATTERN = /[\p{L}\p{N}_](?:[\p{L}\p{N}_.%-]*[\p{L}\p{N}_%])?/gu;
 
 /**
  * Words that error messages use, but that may not occur in the scenario's JSON Schema or its descriptions.
@@ -27,8 +27,8 @@ let vocabulary: ReadonlySet<string> | undefined;
  */
 export function isScenarioVocabulary(word: string): boolean {
   vocabulary ??= new Set(
-    `${JSON.stringify(jsonSchema())} ${Object.keys(KINDS)} ${MESSAGE_WORDS}`
-      .match(WORD)
+    `${JSON.stringify(jsonSchema())} ${Object.keys(DOMAIN_KINDS)} ${MESSAGE_WORDS}`
+      .match(WORD_PATTERN)
       ?.filter((each) => !/^\d/.test(each)),
   );
   return vocabulary.has(word);

@@ -63,9 +63,9 @@ export function readReferencedFile(name: string, scenario: string, maxBytes: num
     // Check the path before resolving links, so that error messages do not reveal which files exist
     // elsewhere.
     const path = resolve(folder, name);
-    requireAllowed(folder, path);
+    requireAllowedPath(folder, path);
     const real = realpathSync(path);
-    requireAllowed(realpathSync(folder), real);
+    requireAllowedPath(realpathSync(folder), real);
     return bytesAt(real, maxBytes, false);
   });
 }
@@ -89,7 +89,7 @@ export function isInFolder(folder: string, path: string): boolean {
 }
 
 /** Throws an UnreadableFileError unless `path` is in the scenario's `folder` or in an allowed one. */
-export function requireAllowed(folder: string, path: string): void {
+export function requireAllowedPath(folder: string, path: string): void {
   if ([folder, ...allowedFolders].some((each) => isInFolder(each, path))) return;
   throw new UnreadableFileError(
     "it is outside the scenario's folder; copy it into that folder, or add --allow-folder DIR",

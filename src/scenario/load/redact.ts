@@ -3,7 +3,7 @@
  * so an error must describe the problem without revealing the file's content.
  */
 import { type Document, isNode, isScalar, visit } from "yaml";
-import { definedNamePredicate, isScenarioVocabulary, WORD } from "./public-words.ts";
+import { definedNamePredicate, isScenarioVocabulary, WORD_PATTERN } from "./public-words.ts";
 
 /** Matches quoted text in an error message, even if the text was truncated. */
 const IN_QUOTES = /"((?:[^"\\]|\\.)+?)(?:"|\\?\.\.\.)/g;
@@ -54,7 +54,7 @@ export function redact(
     isDefined(text) || (text.split(/:? |\./).every(isPublic) && !isInvalid(text, at));
   return message
     .replace(IN_QUOTES, (whole, text, at) => (isShown(text, at) ? whole : '"…"'))
-    .replace(WORD, (word) => (isHidden(word) ? "…" : word))
+    .replace(WORD_PATTERN, (word) => (isHidden(word) ? "…" : word))
     .replace(/^-?\d\S*/, "…");
 }
 
@@ -70,7 +70,7 @@ function valuesOf(document: Document): ReadonlySet<string> {
     Scalar(role, scalar, above) {
       const isAnchored = [scalar, ...above].some((node) => isNode(node) && node.anchor !== undefined);
       if (isAnchored || (role !== "key" && ![scalar, ...above].some((node) => prose.has(node))))
-        for (const word of scalar.source?.match(WORD) ?? []) words.add(word);
+        for (const word of scalar.source?.match(WORD_PATTERN) ?? []) words.add(word);
     },
   });
   return words;
@@ -82,5 +82,5 @@ function wordsIn(nodes: readonly unknown[]): ReadonlySet<string> {
     visit(node, {
       Scalar: (_, { source = "" }) => (texts.push(source) > NEAR_MAX ? visit.BREAK : undefined),
     });
-  return new Set(texts.join(" ").match(WORD));
+  return new Set(texts.join(" ").match(WORD_PATTERN));
 }

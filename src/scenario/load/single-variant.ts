@@ -2,7 +2,7 @@
 
 import { UsageError } from "../../usage-error.ts";
 import { parseScenario } from "./files.ts";
-import type { Resolved } from "./load.ts";
+import type { ResolvedScenario } from "./load.ts";
 
 /**
  * Returns the named `variant`, or the baseline if it is undefined. Throws a UsageError that lists the
@@ -13,7 +13,7 @@ export function parseVariant(
   file: string,
   variant: string | undefined,
   overrides: Readonly<Record<string, unknown>> = {},
-): Resolved {
+): ResolvedScenario {
   const baseline = parseScenario(text, file, overrides);
   if (variant === undefined) return baseline;
   if (!baseline.variants.includes(variant)) {

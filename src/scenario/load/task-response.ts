@@ -6,7 +6,7 @@ import { RESPONDER_TIMES } from "../../catalog/platforms/server.ts";
 import { isNever } from "../../kernel/distributions.ts";
 import { ConfigNode, type ExplainedValue, ReadContext } from "../schema/config-node.ts";
 import type { Scenario } from "../schema/scenario.ts";
-import { time } from "../schema/time.ts";
+import { durationDistribution } from "../schema/time.ts";
 
 const RESPONSE = { ...RESPONDER_TIMES.operator, source: "a responder is paged for a failover or a restore" };
 
@@ -14,7 +14,7 @@ const RESPONSE = { ...RESPONDER_TIMES.operator, source: "a responder is paged fo
  * Returns the path under which `quorate explain` lists the default response time for failovers and restores
  * in `cluster`.
  */
-export function taskResponsePath(cluster: string): string[] {
+export function responseTimePath(cluster: string): string[] {
   return ["clusters", cluster, "policies", "recovery", "response"];
 }
 
@@ -27,12 +27,16 @@ export function isResponseMeasured({ policies, recovery }: Scenario["clusters"][
  * Returns one `quorate explain` row for each cluster that uses the default response time for failovers and
  * restores.
  */
-export function taskResponses({ people = {}, clusters, services = {} }: Scenario): ExplainedValue[] {
+export function defaultResponseTimeRows({
+  people = {},
+  clusters,
+  services = {},
+}: Scenario): ExplainedValue[] {
   const hasData = Object.values(services).some(({ backup }) => backup !== undefined);
   if (!hasData || Object.values(people)[0]?.response !== undefined) return [];
   const context = new ReadContext();
   for (const [name, cluster] of Object.entries(clusters))
     if (isResponseMeasured(cluster) || isNever(cluster.policies.recovery.operator))
-      new ConfigNode(context, taskResponsePath(name), undefined, RESPONSE).read(time);
+      new ConfigNode(context, responseTimePath(name), undefined, RESPONSE).read(durationDistribution);
   return context.values;
 }

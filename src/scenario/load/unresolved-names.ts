@@ -3,7 +3,7 @@
  * not run after a schema error, so names that are certainly undefined are reported here, together with the
  * schema errors.
  */
-import { nearest } from "../../text/nearest.ts";
+import { mostSimilarName } from "../../text/nearest.ts";
 import { isMap, type RawMap } from "../paths.ts";
 import { type Diagnostic, type ReadContext, SUGGESTIONS_MAX } from "../schema/config-node.ts";
 import { kindOfName } from "../schema/kinds.ts";
@@ -26,7 +26,8 @@ export function unresolvedNamesIn({ names, raw }: ReadContext, written: RawMap):
   const unresolved = names.filter(({ name }) => !known.has(baseNameOf(name))).slice(0, SUGGESTIONS_MAX);
   return unresolved.flatMap(({ name, path }): Diagnostic[] => {
     const baseName = baseNameOf(name);
-    if (nearest(baseName, defined) === undefined && nearest(baseName, anywhere) !== undefined) return [];
+    if (mostSimilarName(baseName, defined) === undefined && mostSimilarName(baseName, anywhere) !== undefined)
+      return [];
     // No name is suggested, because the names that are valid at this key are known only after compilation.
     return [{ path, message: `the name ${JSON.stringify(name)} is not defined` }];
   });

@@ -7,13 +7,13 @@ import { isLegacy } from "../../compat/scenario/detect.ts";
 import { isMap, type KeyPath, parsePath, pathText, type RawMap, valueAt } from "../paths.ts";
 import type { Diagnostic } from "../schema/config-node.ts";
 import { scenario } from "../schema/scenario.ts";
-import { shortText } from "../schema/type.ts";
+import { formatValueForDisplay } from "../schema/type.ts";
 
 /**
  * A scenario split into its baseline and its variants. Each variant maps dotted paths to new values; null
  * removes a key.
  */
-export interface WithVariants {
+export interface BaselineAndVariants {
   readonly base: RawMap;
   readonly variants: ReadonlyMap<string, Readonly<Record<string, unknown>>>;
   readonly diagnostics: readonly Diagnostic[];
@@ -26,7 +26,7 @@ const VARIANTS_MAX = 100;
  * Splits the unvalidated scenario `user` into its baseline and its variants. `scenario` is the name of the
  * baseline. Only the shape of each variant is checked here; its values are checked when it is read.
  */
-export function takeVariants(user: RawMap, scenario: string): WithVariants {
+export function splitOffVariants(user: RawMap, scenario: string): BaselineAndVariants {
   const { variants: written, ...base } = user;
   const variants = new Map<string, RawMap>();
   if (written === undefined) return { base, variants, diagnostics: [] };
@@ -130,7 +130,7 @@ function isPartialCopy(value: unknown, current: unknown): boolean {
  */
 function changeByPath(path: KeyPath, value: unknown): string {
   const inside = isMap(value) ? Object.entries(value) : [];
-  if (inside.length === 0) return `${pathText(path)}: ${shortText(value)}`;
+  if (inside.length === 0) return `${pathText(path)}: ${formatValueForDisplay(value)}`;
   return inside.map(([key, inner]) => changeByPath([...path, key], inner)).join(", ");
 }
 
@@ -143,7 +143,7 @@ function changeByPath(path: KeyPath, value: unknown): string {
  * - `a` to that same result, if `base` has no `a`
  * - an unrelated setting `c` to `["c"]`
  */
-export function writtenInVariant(
+export function variantPathMapper(
   name: string,
   changes: Readonly<Record<string, unknown>>,
   base: RawMap,

@@ -19,7 +19,7 @@ import {
 import { FORBIDDEN_KEYS } from "../paths.ts";
 import type { Diagnostic } from "../schema/config-node.ts";
 import type { ScenarioError } from "./problems.ts";
-import { errorAt, errorAtNode, type Source } from "./problems.ts";
+import { errorAt, errorAtNode, type ScenarioSource } from "./problems.ts";
 
 /**
  * The maximum number of lexical tokens, including white space. The parser needs 300 bytes and 3 microseconds
@@ -27,7 +27,7 @@ import { errorAt, errorAtNode, type Source } from "./problems.ts";
  */
 const TOKENS_MAX = 1_000_000;
 /** The limit on lexical tokens, formatted for error messages. */
-export const TOKENS_LIMIT = `${TOKENS_MAX.toLocaleString("en-US")} YAML tokens`;
+export const TOKEN_LIMIT_TEXT = `${TOKENS_MAX.toLocaleString("en-US")} YAML tokens`;
 /**
  * The maximum number of keys and values after aliases are expanded. Every `CHARACTERS_PER_VALUE` characters
  * of a scalar count as one more.
@@ -49,7 +49,7 @@ const TOO_DEEP = "nested too deeply";
  * Parses `text` like the YAML library's `parseDocument`, but throws a ScenarioError for input that would
  * overflow the stack or exhaust memory.
  */
-export function parseYaml(text: string, fileName: string): Source {
+export function parseYaml(text: string, fileName: string): ScenarioSource {
   const lines = new LineCounter();
   lines.addNewLine(0);
   const parser = new Parser(lines.addNewLine);
@@ -60,7 +60,7 @@ export function parseYaml(text: string, fileName: string): Source {
     for (const word of new Lexer().lex(text)) {
       if (++count > TOKENS_MAX)
         throw errorFor(
-          `the scenario exceeds the size limit here (${TOKENS_LIMIT}); use "count" for identical components`,
+          `the scenario exceeds the size limit here (${TOKEN_LIMIT_TEXT}); use "count" for identical components`,
           "too-many-tokens",
         );
       if (parser.stack.length > 2 * NESTING_MAX) throw errorFor(TOO_DEEP);
@@ -93,7 +93,7 @@ interface Extent {
  * Throws a ScenarioError at the first part of a document that is too large or unsupported. Runs in time
  * linear in the text.
  */
-export function checkDocument(source: Source): void {
+export function checkDocument(source: ScenarioSource): void {
   const errorFor = (node: Node, message: string) => errorAtNode(source, node, message);
   /**
    * For each YAML anchor, the number of values and the nesting depth of its node with aliases expanded.

@@ -16,14 +16,14 @@ function itemTextOf(item: unknown): string {
   const { display_value, value } = fieldsOf(item);
   // ServiceNow displays a time in the user's format and zone, whereas its value is always in UTC.
   if (display_value !== undefined && SERVICENOW_TIME.test(textOf(value))) return `${value}Z`;
-  return nameIn(item) ?? JSON.stringify(Object.values(item).map(textOf));
+  return referencedRecordName(item) ?? JSON.stringify(Object.values(item).map(textOf));
 }
 
 const NAME_KEYS =
   "name summary display_value displayName display_name hostname host label title value id".split(" ");
 
 /** Returns the name of the record that `item` refers to, or undefined if it has no field for a name. */
-export function nameIn(item: unknown): string | undefined {
+export function referencedRecordName(item: unknown): string | undefined {
   if (typeof item !== "object" || item === null) return textOf(item);
   const fields = fieldsOf(item);
   const names = NAME_KEYS.filter((key) => key in fields).map((key) => textOf(fields[key]));

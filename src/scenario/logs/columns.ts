@@ -80,7 +80,7 @@ const USUAL_NAMES: Readonly<Record<LogColumnRole, readonly string[]>> = {
 const COLUMNS_MAX = 50;
 
 /** Returns the indices of the columns whose names suggest `role`, the most likely first. */
-export function usualColumns(names: readonly string[], role: LogColumnRole): number[] {
+export function detectColumnsByRole(names: readonly string[], role: LogColumnRole): number[] {
   const plain = names.map((name) => parseColumnName(name).plain);
   for (const line of USUAL_NAMES[role]) {
     const columns = line.split(/\s+/).flatMap((usual) => columnsCalled(plain, usual));

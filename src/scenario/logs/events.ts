@@ -2,7 +2,7 @@
 import { pluralize } from "../../text/format/format.ts";
 import { normalizedColumnName } from "./columns.ts";
 import type { LogPart } from "./parts.ts";
-import { INSPECTED_MAX, isEmptyCell, type LogTable } from "./table.ts";
+import { INSPECTED_COLUMNS_MAX, isEmptyCell, type LogTable } from "./table.ts";
 import { isDate } from "./time-fields.ts";
 
 // These patterns match a whole cell value after it has been converted to lowercase and stripped of everything
@@ -35,14 +35,15 @@ export function eventColumn(
   hasDurations: boolean,
 ): number | undefined {
   const isDated = table.mostly(time, isDate);
-  return [...table.names.keys()].slice(0, INSPECTED_MAX).find((column) => {
-    if (column === part || !table.sample(column).some((text) => eventOf(text) !== undefined)) return false;
+  return [...table.names.keys()].slice(0, INSPECTED_COLUMNS_MAX).find((column) => {
+    if (column === part || !table.sample(column).some((text) => parseEventWord(text) !== undefined))
+      return false;
     const [starts, ends] = [new Set<string>(), new Set<string>()];
     const [failed, repaired] = [new Set<string>(), new Set<string>()];
     const events = new Map<string, EventWord | undefined>();
     for (let row = 0; row < table.length; row++) {
       const { text } = table.peek(row, column);
-      if (!events.has(text)) events.set(text, eventOf(text));
+      if (!events.has(text)) events.set(text, parseEventWord(text));
       const event = events.get(text);
       if (event === undefined) continue;
       (event.isStart ? starts : ends).add(event.word);
@@ -68,7 +69,7 @@ export interface EventWord {
  * Returns the start or end keyword in a cell value such as `fault_start` or `OK`, or undefined if the value
  * is not an event.
  */
-export function eventOf(text: string): EventWord | undefined {
+export function parseEventWord(text: string): EventWord | undefined {
   const letters = text.length > 40 ? "" : lettersOf(text);
   const [start, end] = [STARTS.exec(letters), ENDS.exec(letters)];
   const word = (start ?? end)?.[1];
@@ -98,7 +99,7 @@ const FAULT_COLUMN =
 export function pairEvents(table: LogTable, events: readonly OutageEvent[]): PairedEvents[] {
   const columns = table
     .unread()
-    .slice(0, INSPECTED_MAX)
+    .slice(0, INSPECTED_COLUMNS_MAX)
     .filter(
       (column) =>
         FAULT_COLUMN.test(normalizedColumnName(table.names[column])) && identifies(table, column, events),

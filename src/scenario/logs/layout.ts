@@ -1,11 +1,11 @@
 /**
  * Detects the layout of a log: which columns give the start, end and duration, or whether rows are events.
  */
-import { type LogColumnRole, namedColumns, normalizedColumnName, usualColumns } from "./columns.ts";
+import { detectColumnsByRole, type LogColumnRole, namedColumns, normalizedColumnName } from "./columns.ts";
 import { eventColumn } from "./events.ts";
-import { type DurationKind, durationKindOf, parseLength, unitOfName } from "./lengths.ts";
+import { type DurationKind, durationKindOf, parseLogDuration, unitOfName } from "./lengths.ts";
 import { FILE_START, type LogProblems, quoted } from "./problems.ts";
-import { INSPECTED_MAX, type LogTable, type LogTableOptions } from "./table.ts";
+import { INSPECTED_COLUMNS_MAX, type LogTable, type LogTableOptions } from "./table.ts";
 import { dateColumns, isDate, isTimeOfDay } from "./time-fields.ts";
 
 /** The columns of a log by role. In a log of events, `start` holds the time of each event. */
@@ -18,7 +18,7 @@ export type LogLayout = Readonly<
  */
 export function headerTests(options: LogTableOptions): ((names: readonly string[]) => boolean)[] {
   const has = (names: readonly string[], role: LogColumnRole, name?: string) =>
-    (name === undefined ? usualColumns(names, role) : namedColumns(names, name)).length > 0;
+    (name === undefined ? detectColumnsByRole(names, role) : namedColumns(names, name)).length > 0;
   const rolesIn = (names: readonly string[]) =>
     names.filter((name) => name !== "").length < 2 || names.some(isDate)
       ? 0
@@ -42,7 +42,7 @@ export function layoutOf(table: LogTable, options: LogTableOptions, problems: Lo
   const [start, end, duration, part, cause] = (["start", "end", "duration", "part", "cause"] as const).map(
     (role) => {
       const name = options[role];
-      if (name === undefined) return role === "duration" ? [] : usualColumns(names, role);
+      if (name === undefined) return role === "duration" ? [] : detectColumnsByRole(names, role);
       const columns = namedColumns(names, name);
       if (columns.length === 0) throw problems.noColumn(name, names);
       return columns;
@@ -50,7 +50,8 @@ export function layoutOf(table: LogTable, options: LogTableOptions, problems: Lo
   );
   if (options.start !== undefined && options.end !== undefined && options.duration !== undefined)
     throw problems.fatal(FILE_START, "specify only two of the start, end and duration columns");
-  const service = options.withServices && options.part === undefined ? usualColumns(names, "service") : [];
+  const service =
+    options.withServices && options.part === undefined ? detectColumnsByRole(names, "service") : [];
   const named = { start, end, duration, event: [], part, service, cause: options.withoutCauses ? [] : cause };
   return { ...named, ...timeColumns(table, named, options, problems) };
 }
@@ -83,14 +84,14 @@ function timeColumns(
   if (start.length === 0 && options.end === undefined) start = dates.filter((i) => plain[i] === "downtime");
   if (end.length === 0) end = dates.filter((i) => plain[i] === "uptime");
   const others = dates.filter((i) => !end.includes(i) && !IN_SERVICE.test(plain[i]));
-  const times = usualColumns(names, "time");
+  const times = detectColumnsByRole(names, "time");
   if (start.length === 0 && (options.end === undefined || options.duration === undefined))
     start = times.filter((i) => others.includes(i) || /date|when/.test(plain[i])).slice(0, 1);
   if (named.duration.length === 0 && start.length > 0 && end.length > 0) return { start, end };
 
   const ofKind = (kind: DurationKind) =>
     [...names.keys()]
-      .slice(0, INSPECTED_MAX)
+      .slice(0, INSPECTED_COLUMNS_MAX)
       .filter((i) => durationKindOf(names[i]) === kind && isDuration(i));
   const isClockOfDate = (i: number) => plain[i] === "time" && table.mostly(i, isTimeOfDay);
   const length = [...named.duration, ...ofKind("repair"), ...ofKind("length"), ...ofKind("quantity")].find(
@@ -149,6 +150,6 @@ function holdsLengths(table: LogTable, column: number): boolean {
   if (table.sample(column).length === 0) return unitOfName(table.names[column]) !== undefined;
   return table.mostly(
     column,
-    (text) => !isDate(text) && (/^-?\d/.test(text) || parseLength(text, "h") !== "invalid"),
+    (text) => !isDate(text) && (/^-?\d/.test(text) || parseLogDuration(text, "h") !== "invalid"),
   );
 }

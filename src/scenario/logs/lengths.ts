@@ -74,7 +74,7 @@ export function durationKindOf(name: string): DurationKind | undefined {
 }
 
 /** A duration in seconds, or the reason why a text is not one. */
-export type ParsedLength = number | "no unit" | "ambiguous comma" | "invalid";
+export type ParsedDuration = number | "no unit" | "ambiguous comma" | "invalid";
 
 const NUMBER = /^(\d+([.,]\d*)?|\.\d+)(e[+-]?\d+)?$/i;
 const CLOCK = /^(?:(\d+)(?: ?d(?:ays?)?,? ?|[.:](?=\d+:\d+:)))?(\d+):([0-5]\d)(?::([0-5]\d(?:\.\d+)?))?$/i;
@@ -85,7 +85,7 @@ const TERM = /(\d+(?:[.,]\d+)?) ?([a-z]+)\.?(?:,? and |,? ?)/giy;
  * Parses a duration such as `65`, `1h 5m`, `1 hour, 5 mins`, `01:05:00`, `2 days 01:05:00` or `PT1H5M`.
  * `unit` is the unit of a plain number, and of the first number in `01:05`, which may be hours or minutes.
  */
-export function parseLength(written: string, unit: string | undefined): ParsedLength {
+export function parseLogDuration(written: string, unit: string | undefined): ParsedDuration {
   if (written.length > 80) return "invalid";
   // ServiceNow stores a duration as a timestamp in 1970, so the duration is the time since the start of that
   // year.
@@ -97,7 +97,7 @@ export function parseLength(written: string, unit: string | undefined): ParsedLe
   return typeof seconds === "number" && !Number.isFinite(seconds) ? "invalid" : seconds;
 }
 
-function secondsIn(text: string, unit: string | undefined): ParsedLength {
+function secondsIn(text: string, unit: string | undefined): ParsedDuration {
   if (NUMBER.test(text))
     return unit === undefined ? "no unit" : Number(text.replace(",", ".")) * secondsPer(unit);
   const [isClock, days, first, second, third] = CLOCK.exec(text) ?? [];

@@ -1,6 +1,6 @@
 /** Combines what several monitored series show about one component, and finds the gaps in the data. */
 import { formatDuration, pluralize } from "../../text/format/format.ts";
-import { formatMoment } from "../../text/format/moment.ts";
+import { formatUtcTime } from "../../text/format/moment.ts";
 import type { Log, LogEntry, ObservedPeriods, Period } from "./log.ts";
 import { differenceOf, periodAt, totalLength, unionOf } from "./periods.ts";
 
@@ -73,7 +73,7 @@ export function gapNotes(log: Log, components: readonly ObservedPeriods[], treat
     .filter((time) => time > log.resolution - 0.001);
   const notes: string[] = [];
   if (gaps.length > 0) {
-    const where = `${pluralize(gaps.length, "gap")}, starting ${formatMoment(gaps[0].from)}`;
+    const where = `${pluralize(gaps.length, "gap")}, starting ${formatUtcTime(gaps[0].from)}`;
     notes.push(
       `No series has samples for ${formatDuration(totalLength(gaps))} (${where}). ${treatment} An outage may have taken Prometheus down with it, and would then be missing from the log.`,
     );

@@ -5,7 +5,7 @@
 
 import { formatDuration, pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { formatMoment } from "../../text/format/moment.ts";
+import { formatUtcTime } from "../../text/format/moment.ts";
 import type { Log, LogEntry, ObservedPeriods, Period } from "./log.ts";
 import { combineMonitoredStates, gapNotes, outagesIn, watchedPeriods } from "./monitoring.ts";
 import { differenceOf, periodAt, totalLength } from "./periods.ts";
@@ -215,6 +215,6 @@ function notesOn(merged: number, forgotten: number): string[] {
 export function futurePeriodNotes(until: number): string[] {
   if (!(until > Date.now() / 1000)) return [];
   return [
-    `The observation period ends in the future, at ${formatMoment(until)}. Time that has not passed counts as uptime, so specify an earlier --until.`,
+    `The observation period ends in the future, at ${formatUtcTime(until)}. Time that has not passed counts as uptime, so specify an earlier --until.`,
   ];
 }

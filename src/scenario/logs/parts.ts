@@ -1,7 +1,7 @@
 /** Reads the components that each row of a log names. */
 import { pluralize } from "../../text/format/format.ts";
 import { fieldsOf, textOf } from "../../text/json/values.ts";
-import { isSerialized, nameIn, parseSerialized } from "./cell-values.ts";
+import { isSerialized, parseSerialized, referencedRecordName } from "./cell-values.ts";
 import { normalizedColumnName } from "./columns.ts";
 import { type LogProblems, quoteFirstNames } from "./problems.ts";
 import { isEmptyCell, type LogTable, type LogTableCell } from "./table.ts";
@@ -140,7 +140,7 @@ export class PartReader {
 
   #mentionsOf(value: unknown, cell: LogTableCell, column: number): Mention[] {
     return (Array.isArray(value) ? value : [value]).flatMap((item): Mention[] => {
-      const name = item === undefined ? undefined : nameIn(item);
+      const name = item === undefined ? undefined : referencedRecordName(item);
       if (name === undefined) {
         const where = this.#problems.describe({ text: this.#table.names[column] }, "the component column");
         const what = cell.value === undefined ? this.#problems.describe(cell) : "a value";
@@ -154,7 +154,7 @@ export class PartReader {
       const fields = fieldsOf(item);
       const link = textOf(fields.link).split("/").pop();
       const id = textOf(fields.id ?? fields.sys_id ?? fields.hostid ?? (link || fields.value));
-      const group = nameIn(fields.group_name ?? fields.group_id ?? fields.group);
+      const group = referencedRecordName(fields.group_name ?? fields.group_id ?? fields.group);
       return isEmptyCell(name) ? [] : [{ name, id, group, fullName: textOf(fields.full_name) }];
     });
   }

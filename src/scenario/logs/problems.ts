@@ -2,9 +2,9 @@
  * Collects and formats the errors in a log. Messages never quote a log that a scenario names, because an
  * untrusted scenario could name any file.
  */
-import { positionIn } from "../../text/csv.ts";
-import { nearest } from "../../text/nearest.ts";
-import { shortened } from "../../text/visible.ts";
+import { lineAndColumnAt } from "../../text/csv.ts";
+import { mostSimilarName } from "../../text/nearest.ts";
+import { escapeAndTruncate } from "../../text/visible.ts";
 
 /**
  * Whether the log's path came from the command line or from a scenario. That determines the syntax of
@@ -44,7 +44,7 @@ const COMPARED_MAX = 1000;
 
 /** Returns `text` in double quotes, shortened to one line and escaped for a terminal. */
 export function quoted(text: string): string {
-  return `"${shortened(text, QUOTED_MAX)}"`;
+  return `"${escapeAndTruncate(text, QUOTED_MAX)}"`;
 }
 
 /** Quotes the first three names and counts the rest: `"a", "b", "c" and 38 more`. */
@@ -89,7 +89,7 @@ export class LogProblems {
     if (this.#reported.length === REPORTED_MAX) this.#more++;
     else {
       const at = offset ?? this.#offsetOf(text.slice(0, QUOTED_MAX));
-      this.#reported.push({ ...positionIn(this.#text, Math.max(0, at)), message });
+      this.#reported.push({ ...lineAndColumnAt(this.#text, Math.max(0, at)), message });
     }
   }
 
@@ -104,7 +104,8 @@ export class LogProblems {
 
   /** Returns the error for a column that the user specified as `wanted` but that is not among `names`. */
   noColumn(wanted: string, names: readonly string[]): LogError {
-    const near = this.#namedBy === "command" ? nearest(wanted, names.slice(0, COMPARED_MAX)) : undefined;
+    const near =
+      this.#namedBy === "command" ? mostSimilarName(wanted, names.slice(0, COMPARED_MAX)) : undefined;
     const suggestion = near === undefined ? "" : `; did you mean ${quoted(near)}?`;
     return this.fatal(FILE_START, `the file has no column ${quoted(wanted)}${suggestion}`);
   }

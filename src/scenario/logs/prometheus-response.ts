@@ -1,7 +1,7 @@
 /** Validates a response of the Prometheus HTTP API, and extracts its series and its warnings. */
 import { formatCount, pluralize } from "../../text/format/format.ts";
 import { fieldsOf, itemsOf, type JsonFields, textOf } from "../../text/json/values.ts";
-import { shortened } from "../../text/visible.ts";
+import { escapeAndTruncate } from "../../text/visible.ts";
 import { FILE_START, type LogPathOrigin, type LogProblems, quoteFirstNames } from "./problems.ts";
 import { TIME_MAX } from "./times.ts";
 
@@ -91,8 +91,8 @@ export function seriesInResponse(
     // VictoriaMetrics sets `isPartial` if some of its storage nodes did not answer.
     isPartial === true && "The server marked the response as partial, so outages may be missing.",
     itemsOf(infos).length > 0 && `Prometheus commented on the query${messagesText(itemsOf(infos), namedBy)}.`,
-    withHistograms > 0 && `Ignored the histogram samples of ${countOfSeries(withHistograms)}.`,
-    empty.length > 0 && `Skipped ${countOfSeries(empty.length)} without samples.`,
+    withHistograms > 0 && `Ignored the histogram samples of ${formatSeriesCount(withHistograms)}.`,
+    empty.length > 0 && `Skipped ${formatSeriesCount(empty.length)} without samples.`,
   ];
   return { series, notes: notes.filter((note) => note !== false) };
 }
@@ -101,19 +101,21 @@ export function seriesInResponse(
 function messagesText(messages: readonly unknown[], namedBy: LogPathOrigin): string {
   if (messages.length === 0) return "";
   if (namedBy !== "command") return " (see the file for its message)";
-  const shown = messages.slice(0, MESSAGES_MAX).map((text) => `"${shortened(textOf(text), MESSAGE_MAX)}"`);
+  const shown = messages
+    .slice(0, MESSAGES_MAX)
+    .map((text) => `"${escapeAndTruncate(textOf(text), MESSAGE_MAX)}"`);
   const more = messages.length - shown.length;
   return `: ${shown.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
 }
 
 /** Lists the distinct `names` in parentheses, unless the file's contents must not be quoted. */
-export function namesText(names: Iterable<string>, namedBy: LogPathOrigin): string {
+export function formatNamesInParentheses(names: Iterable<string>, namedBy: LogPathOrigin): string {
   const distinct = [...new Set(names)].filter((name) => name !== "");
   return namedBy === "command" && distinct.length > 0 ? ` (${quoteFirstNames(distinct)})` : "";
 }
 
 /** Formats a number of series for a message, such as "3 series". */
-export function countOfSeries(count: number): string {
+export function formatSeriesCount(count: number): string {
   return pluralize(count, "series", "series");
 }
 

@@ -7,7 +7,7 @@ import { hostFinder } from "../../text/host-names.ts";
 import { textOf } from "../../text/json/values.ts";
 import type { LogOptions } from "./log.ts";
 import { FILE_START, type LogPathOrigin, type LogProblems, quoted } from "./problems.ts";
-import { countOfSeries, namesText, type ResponseSeries } from "./prometheus-response.ts";
+import { formatNamesInParentheses, formatSeriesCount, type ResponseSeries } from "./prometheus-response.ts";
 
 export interface PartSeries extends ResponseSeries {
   /** The name of the component, or an empty string if no label names components. */
@@ -37,7 +37,7 @@ export function isAlert(series: ResponseSeries): boolean {
  * Returns whether a value of 1 in `series` means that the component is down, as in an alert. A 0 in such a
  * series rules out only that one kind of failure.
  */
-export function reportsFailure(series: ResponseSeries): boolean {
+export function isOneWhenDown(series: ResponseSeries): boolean {
   return isAlert(series) || (isCondition(series) && /^(false|unknown)$/i.test(labelOf(series, "status")));
 }
 
@@ -55,10 +55,10 @@ export function relevantSeries(
   const skip = (isSkipped: (one: ResponseSeries) => boolean, what: string, label: string, why: string) => {
     const names = series.filter(isSkipped).map((one) => labelOf(one, label));
     if (names.length === 0) return;
-    const described = `${what}${namesText(names, namedBy)}`;
+    const described = `${what}${formatNamesInParentheses(names, namedBy)}`;
     if (names.length === series.length)
       throw problems.fatal(FILE_START, `the response contains only series of ${described}; ${why}`);
-    notes.push(`Skipped ${countOfSeries(names.length)} of ${described}; ${why}.`);
+    notes.push(`Skipped ${formatSeriesCount(names.length)} of ${described}; ${why}.`);
     series = series.filter((one) => !isSkipped(one));
   };
   skip(
@@ -113,14 +113,14 @@ export function seriesWithParts(
     const present = all.flatMap(({ labels }) => Object.keys(labels)).filter((name) => name !== "__name__");
     throw problems.fatal(
       FILE_START,
-      `no series has the label ${quoted(label)}; specify one of the labels in the response${namesText(present, namedBy)}`,
+      `no series has the label ${quoted(label)}; specify one of the labels in the response${formatNamesInParentheses(present, namedBy)}`,
     );
   }
-  const jobs = namesText(
+  const jobs = formatNamesInParentheses(
     skipped.map((one) => labelOf(one, "job")),
     namedBy,
   );
-  const note = `Skipped ${countOfSeries(skipped.length)}${jobs && ` of some jobs${jobs}`} without the label ${quoted(label)}. To name components by another label, specify ${problems.option("part", "LABEL")}.`;
+  const note = `Skipped ${formatSeriesCount(skipped.length)}${jobs && ` of some jobs${jobs}`} without the label ${quoted(label)}. To name components by another label, specify ${problems.option("part", "LABEL")}.`;
   return {
     series: assigned.filter(({ part }) => part !== ""),
     label,

@@ -9,7 +9,7 @@ const HOUR_MS = 3_600_000;
 /** Prometheus rejects a range query with more steps than this (web/api/v1/api.go). */
 const STEPS_MAX = 11_000;
 /** Two samples are consecutive if they are less than this many steps apart, which allows for jitter. */
-export const CONSECUTIVE_STEPS = 1.5;
+export const GAP_THRESHOLD_STEPS = 1.5;
 
 /**
  * The longest spacing of timestamps that is accepted as the query's step. Anything longer may come from a
@@ -26,7 +26,7 @@ const REGULAR_INTERVALS = 5;
  * the series have samples only during outages, and `specified` is the user's step in seconds. Throws a
  * LogError if the timestamps contradict `specified`, or if no step is specified and none can be inferred.
  */
-export function stepOf(
+export function inferQueryStep(
   timestamps: readonly Float64Array[],
   isSparse: boolean,
   specified: number | undefined,
@@ -118,7 +118,7 @@ function intervalsIn(timestamps: readonly Float64Array[]): Float64Array {
  * 1.5 times the tenth percentile, a reference that a few stray samples do not affect.
  */
 function usualInterval(intervals: Float64Array): number | undefined {
-  const limit = CONSECUTIVE_STEPS * intervals[Math.floor(intervals.length / 10)];
+  const limit = GAP_THRESHOLD_STEPS * intervals[Math.floor(intervals.length / 10)];
   return intervals[intervals.findLastIndex((interval) => interval < limit) >> 1];
 }
 

@@ -11,7 +11,7 @@ import { combineMonitoredStates, outagesIn, sampledPeriods } from "./monitoring.
 import { differenceOf, unionOf } from "./periods.ts";
 import { FILE_START, type LogPathOrigin, type LogProblems } from "./problems.ts";
 import {
-  namesText,
+  formatNamesInParentheses,
   rowCounter,
   type SeriesSamples,
   samplesOf,
@@ -20,13 +20,13 @@ import {
 import {
   differingLabels,
   isAlert,
+  isOneWhenDown,
   labelOf,
   type PartSeries,
   relevantSeries,
-  reportsFailure,
   seriesWithParts,
 } from "./prometheus-series.ts";
-import { CONSECUTIVE_STEPS, samplingIntervalOfSeries, stepOf } from "./prometheus-step.ts";
+import { GAP_THRESHOLD_STEPS, inferQueryStep, samplingIntervalOfSeries } from "./prometheus-step.ts";
 import { rowsWhere } from "./where.ts";
 
 export { isPrometheusResponse } from "./prometheus-response.ts";
@@ -54,7 +54,7 @@ export function readPrometheus(json: unknown, options: LogOptions, problems: Log
   const series = named.map((one) => ({ ...one, samples: samplesOf(one, problems) }));
   if (series.every(({ samples }) => samples.values.every(Number.isNaN)))
     throw problems.fatal({ text: "NaN" }, 'every sample is NaN; query a 0/1 metric such as up{job="..."}');
-  const isEverUp = series.some((one) => one.samples.values.includes(reportsFailure(one) ? 0 : 1));
+  const isEverUp = series.some((one) => one.samples.values.includes(isOneWhenDown(one) ? 0 : 1));
   // Skipped alerts, such as pending ones, are still sampled at the query's step, so their timestamps help to
   // infer it.
   const used = new Set(named.map(({ values }) => values));
@@ -65,7 +65,7 @@ export function readPrometheus(json: unknown, options: LogOptions, problems: Log
     ...series.map((one) => one.samples),
     ...unusedAlerts.map((one) => samplesOf(one, problems)),
   ];
-  const stepMs = stepOf(
+  const stepMs = inferQueryStep(
     samples.map(({ times }) => times),
     !isEverUp,
     options.step,
@@ -77,7 +77,7 @@ export function readPrometheus(json: unknown, options: LogOptions, problems: Log
   const watched = new Map(
     byPart.map(([part, ofPart]) => {
       const runs = ofPart.map((one) => ({
-        isInverted: reportsFailure(one),
+        isInverted: isOneWhenDown(one),
         ...runsOf(
           one.samples,
           isEverUp ? samplingIntervalOfSeries(one.samples.times, stepMs) : stepMs,
@@ -125,7 +125,7 @@ const ONLY_ONES =
   'Every sample is 1, which is read as up. If the query aggregates ALERTS, keep the label "alertname", so that 1 is read as down.';
 
 function mayBeAggregatedAlert(series: PartSeries & { readonly samples: SeriesSamples }): boolean {
-  return labelOf(series, "__name__") === "" && !reportsFailure(series) && !series.samples.values.includes(0);
+  return labelOf(series, "__name__") === "" && !isOneWhenDown(series) && !series.samples.values.includes(0);
 }
 
 /** The periods, in seconds since the Unix epoch, in which a series is 0 and in which it is 1. */
@@ -145,7 +145,7 @@ function runsOf({ times, values }: SeriesSamples, stepMs: number, countRow: () =
   const runs: Period[][] = [[], []];
   let first = 0;
   for (let i = 0; i < times.length; i++) {
-    const hasNext = times[i + 1] - times[i] < CONSECUTIVE_STEPS * stepMs;
+    const hasNext = times[i + 1] - times[i] < GAP_THRESHOLD_STEPS * stepMs;
     if (hasNext && Object.is(values[i + 1], values[i])) continue;
     countRow();
     const until = hasNext ? times[i + 1] : times[i] + stepMs;
@@ -181,7 +181,7 @@ function joinNotes(
   if (differences.length === 0) return [];
   const rule = isEverUp ? "up while any of its series is up" : "down while any of its series is down";
   return [
-    `${pluralize(differences.length, "component has", "components have")} several series with different labels${namesText(differences.flat(), namedBy)}. A component counts as ${rule}. To use one job only, query up{job="..."}.`,
+    `${pluralize(differences.length, "component has", "components have")} several series with different labels${formatNamesInParentheses(differences.flat(), namedBy)}. A component counts as ${rule}. To use one job only, query up{job="..."}.`,
   ];
 }
 
@@ -190,7 +190,7 @@ function alertNotes(series: readonly PartSeries[], namedBy: LogPathOrigin): stri
   const parts = new Set(series.map(({ part }) => part));
   if (names.size > 1)
     return [
-      `The response has ${names.size} different alerts${namesText(names, namedBy)}, and each counts as an outage while it fires. To use one alert only, query ALERTS{alertname="..."}.`,
+      `The response has ${names.size} different alerts${formatNamesInParentheses(names, namedBy)}, and each counts as an outage while it fires. To use one alert only, query ALERTS{alertname="..."}.`,
     ];
   return parts.size < series.length
     ? [

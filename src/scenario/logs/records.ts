@@ -2,7 +2,7 @@
 import { pluralize } from "../../text/format/format.ts";
 import { fieldsOf, type JsonFields } from "../../text/json/values.ts";
 import { cellTextOf } from "./cell-values.ts";
-import { type LogColumnRole, namedColumns, usualColumns } from "./columns.ts";
+import { detectColumnsByRole, type LogColumnRole, namedColumns } from "./columns.ts";
 import { fullPageNotes, type LogPage, pagingNotes } from "./paging.ts";
 import { statusPageOutages } from "./status-page.ts";
 import type { LogRows } from "./table.ts";
@@ -97,7 +97,7 @@ function recordTest(start: string | undefined): (fields: JsonFields) => boolean 
   return (fields) => {
     const names = Object.keys(flat(fields));
     const key = names.join("\0");
-    const has = (role: LogColumnRole) => usualColumns(names, role).length > 0;
+    const has = (role: LogColumnRole) => detectColumnsByRole(names, role).length > 0;
     const hasStart = () =>
       start === undefined
         ? has("start") && (has("end") || has("part"))

@@ -11,8 +11,8 @@ import { periodAt } from "./periods.ts";
  * and total outage duration, the number of failures that hit several components, and the most components down
  * at once.
  */
-export const MEASURES = ["count", "median", "total", "together", "most"] as const;
-export type Measure = (typeof MEASURES)[number];
+export const BACKTEST_STATISTICS = ["count", "median", "total", "together", "most"] as const;
+export type BacktestStatistic = (typeof BACKTEST_STATISTICS)[number];
 
 /**
  * Outages that start within this many seconds count as one failure, because the tickets for one power cut are
@@ -97,7 +97,7 @@ export function groupOutagesIntoFailures<Cause>(spans: readonly OutageSpan<Cause
 }
 
 /**
- * Summarizes the outages of one group of components, in the order of `MEASURES`: failure count, median and
+ * Summarizes the outages of one group of components, in the order of `BACKTEST_STATISTICS`: failure count, median and
  * total duration, and so on. `spans` must be sorted by start. Without outages, the median is NaN.
  */
 export function outageStatistics(spans: readonly OutageSpan<unknown>[]): number[] {
@@ -107,14 +107,14 @@ export function outageStatistics(spans: readonly OutageSpan<unknown>[]): number[
     ({ start, end }) => end - start,
   ).sort();
   const middle = (durations.length - 1) / 2;
-  const statistics: Record<Measure, number> = {
+  const statistics: Record<BacktestStatistic, number> = {
     count: failures.length,
     median: (durations[Math.floor(middle)] + durations[Math.ceil(middle)]) / 2,
     total: durations.reduce((sum, duration) => sum + duration, 0),
     together: failures.filter((outages) => outages.some(({ part }) => part !== outages[0].part)).length,
     most: mostAtOnce(spans),
   };
-  return MEASURES.map((measure) => statistics[measure]);
+  return BACKTEST_STATISTICS.map((measure) => statistics[measure]);
 }
 
 /**

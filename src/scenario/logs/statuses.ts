@@ -3,7 +3,7 @@
  */
 import { pluralize } from "../../text/format/format.ts";
 import { cellTextOf, isSerialized, parseSerialized } from "./cell-values.ts";
-import { isServiceNow, normalizedColumnName, usualColumns } from "./columns.ts";
+import { detectColumnsByRole, isServiceNow, normalizedColumnName } from "./columns.ts";
 import { type LogPathOrigin, quoted, quoteFirstNames } from "./problems.ts";
 import { isEmptyCell, type LogTable } from "./table.ts";
 
@@ -66,12 +66,12 @@ export class StatusReader {
   constructor(table: LogTable) {
     const { names } = table;
     this.#table = table;
-    this.#states = usualColumns(names, "status");
-    this.#columns = [...this.#states, ...usualColumns(names, "resolution")];
+    this.#states = detectColumnsByRole(names, "status");
+    this.#columns = [...this.#states, ...detectColumnsByRole(names, "resolution")];
     this.#flags = [...new Set(names.map(normalizedColumnName).filter((name) => FLAG.test(name)))].map(
       (flag) => names.findIndex((name) => normalizedColumnName(name) === flag),
     );
-    this.#causes = usualColumns(names, "cause");
+    this.#causes = detectColumnsByRole(names, "cause");
     this.#isServiceNow = isServiceNow(names);
   }
 
@@ -100,7 +100,7 @@ export class StatusReader {
       table.notes.push(
         `Unrecognized statuses and resolutions do not exclude a ticket${values}. Remove any rows that were not outages.`,
       );
-    for (const column of usualColumns(table.names, "kind")) {
+    for (const column of detectColumnsByRole(table.names, "kind")) {
       const planned = rows.filter((row) => PLANNED.test(table.peek(row, column).text)).length;
       if (planned > 0)
         table.notes.push(

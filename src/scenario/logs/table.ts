@@ -139,14 +139,14 @@ export class LogTable {
   /** Returns every note: the omissions, the interpretations, and the names of the columns not read. */
   allNotes(): string[] {
     const names = this.unread()
-      .filter((column, i) => i >= INSPECTED_MAX || this.sample(column).length > 0)
+      .filter((column, i) => i >= INSPECTED_COLUMNS_MAX || this.sample(column).length > 0)
       .map((column) => this.names[column] || `column ${column + 1}`);
     return [...this.omissions(), ...this.notes, ...unreadColumnsNote(names)];
   }
 }
 
 /** The maximum number of columns whose values are inspected. It keeps very wide files fast. */
-export const INSPECTED_MAX = 500;
+export const INSPECTED_COLUMNS_MAX = 500;
 const LISTED_MAX = 8;
 
 /** Matches the names of columns that only number the tickets, which cannot change a result. */

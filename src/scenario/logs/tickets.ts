@@ -2,9 +2,9 @@
 
 import { pluralize } from "../../text/format/format.ts";
 import { DAY, YEAR } from "../../text/units.ts";
-import { type EventWord, eventOf, pairEvents } from "./events.ts";
+import { type EventWord, pairEvents, parseEventWord } from "./events.ts";
 import { headerTests, type LogLayout, layoutOf } from "./layout.ts";
-import { parseLength, unitOfName } from "./lengths.ts";
+import { parseLogDuration, unitOfName } from "./lengths.ts";
 import type { Log, LogColumn, LogEntry } from "./log.ts";
 import { withGuessedEnds } from "./outages.ts";
 import { type LogPart, PartReader } from "./parts.ts";
@@ -189,7 +189,7 @@ function entriesOfEvents(reading: Reading): { entries: LogEntry[]; times: LogTim
   for (let row = 0; row < table.length; row++) {
     if (!table.isData(row, layout.start[0], isRecord)) continue;
     const { text } = table.read(row, layout.event[0]);
-    if (!words.has(text)) words.set(text, eventOf(text));
+    if (!words.has(text)) words.set(text, parseEventWord(text));
     const [event, parts, cell] = [words.get(text), names.of(row), field.of(row)];
     if (parts.length === 0) table.skip(SKIPPED.part);
     else if (event === undefined) table.skip(SKIPPED.event);
@@ -245,7 +245,7 @@ function causeIn({ table, layout }: Reading, row: number): string {
 
 /** Returns the duration in `cell` in seconds, or records a problem and returns NaN. */
 function durationIn(cell: LogCell, unit: string | undefined, problems: LogProblems): number {
-  const seconds = parseLength(cell.text, unit);
+  const seconds = parseLogDuration(cell.text, unit);
   if (typeof seconds === "number" && seconds < TIME_MAX) return seconds;
   const value = problems.describe(cell);
   if (seconds === "no unit") {

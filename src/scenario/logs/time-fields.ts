@@ -2,7 +2,7 @@
 import { normalizedColumnName, zoneOfColumn } from "./columns.ts";
 import { unitOfName } from "./lengths.ts";
 import { FILE_START, type LogProblems } from "./problems.ts";
-import { INSPECTED_MAX, isEmptyCell, type LogTable } from "./table.ts";
+import { INSPECTED_COLUMNS_MAX, isEmptyCell, type LogTable } from "./table.ts";
 import type { TimeCell } from "./time-reader.ts";
 import { parseTime } from "./times.ts";
 import type { Zone } from "./zones.ts";
@@ -33,7 +33,7 @@ export function isTimeOfDay(text: string): boolean {
 /** Returns the indices of the columns that hold dates. */
 export function dateColumns(table: LogTable): number[] {
   return [...table.names.keys()]
-    .slice(0, INSPECTED_MAX)
+    .slice(0, INSPECTED_COLUMNS_MAX)
     .filter((column) => table.mostly(column, (text) => isDate(text) || FOREIGN_DATE.test(text)));
 }
 
@@ -100,7 +100,7 @@ export class TimeField {
     const table = this.#table;
     const zone = zoneOfColumn(table.names[column]);
     const stem = stemOf(table.names[column]);
-    const columns = [...table.names.keys()].slice(0, INSPECTED_MAX);
+    const columns = [...table.names.keys()].slice(0, INSPECTED_COLUMNS_MAX);
     const isDay = (text: string) => isDate(text) && !/\d:\d|^\d{9}/.test(text.replace(MIDNIGHT, ""));
     if (table.mostly(column, isTimeOfDay)) {
       const days = columns.filter((other) => table.mostly(other, isDay));

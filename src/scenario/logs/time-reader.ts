@@ -5,7 +5,7 @@
 import { DAY } from "../../text/units.ts";
 import { secondsPer } from "./lengths.ts";
 import type { LogCell, LogProblems } from "./problems.ts";
-import { INSPECTED_MAX, type LogTable, type LogTableOptions } from "./table.ts";
+import { INSPECTED_COLUMNS_MAX, type LogTable, type LogTableOptions } from "./table.ts";
 import {
   type DateOrder,
   impliedDateOrder,
@@ -161,7 +161,7 @@ function orderAmong(cells: readonly LogCell[], table: LogTable, problems: LogPro
 function orderElsewhere(table: LogTable, ambiguous: LogCell): DateOrder | undefined {
   const separatorOf = (text: string) => /[-/.]/.exec(text)?.[0];
   const separator = separatorOf(ambiguous.text);
-  for (let column = 0; column < Math.min(table.names.length, INSPECTED_MAX); column++)
+  for (let column = 0; column < Math.min(table.names.length, INSPECTED_COLUMNS_MAX); column++)
     for (let row = 0; row < table.length; row++) {
       const { text } = table.peek(row, column);
       const order = impliedDateOrder(text);

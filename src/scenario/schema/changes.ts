@@ -3,34 +3,37 @@
  * that they can deliver.
  */
 
-import { DEPLOYMENT_ROLLBACK } from "../../catalog/field-data/software-default.ts";
+import { DEPLOYMENT_ROLLBACK_TIME } from "../../catalog/field-data/software-default.ts";
 import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import { asMap, type RawMap, valueAt } from "../paths.ts";
 import { withFieldData } from "./field-data.ts";
 import { hours } from "./hours.ts";
-import { map, named } from "./maps.ts";
+import { map, mapOfNamedEntries } from "./maps.ts";
 import { duration, intervalOrNever, percentage } from "./quantities.ts";
 import { name, names } from "./reference.ts";
-import { time } from "./time.ts";
+import { durationDistribution } from "./time.ts";
 import { count, optional, required, setting, type ValueOf, word } from "./type.ts";
 
 const badChangeKeys = map({
   chance: setting(percentage, "change failure rate: probability that a rollout is bad"),
   dormant: optional(
-    time,
+    durationDistribution,
     "time until the defect is triggered on all targets that have it, drawn per rollout",
   ),
   after: setting(
-    time,
+    durationDistribution,
     "delay from receiving a bad change to failing, drawn per target",
     sourced("0s", "the failure is immediate"),
   ),
   noticed: setting(
-    time,
+    durationDistribution,
     "time to detect a bad change and stop the rollout (MTTD)",
     sourced("0s", "detection is immediate"),
   ),
-  repair: setting(time, "rollback time once responders start work; for hosts, the repair time of each"),
+  repair: setting(
+    durationDistribution,
+    "rollback time once responders start work; for hosts, the repair time of each",
+  ),
   by: optional(name, "team that rolls back, or `nobody`; by default the first team"),
 });
 
@@ -48,7 +51,7 @@ const badChange: typeof badChangeKeys = {
       ...others,
       ...(dormant && asMap(written).after === undefined && { dormant }),
       ...(updatesDeployments(node.root, valueAt(node.root, [...node.path.slice(0, 2), "to"])) && {
-        repair: DEPLOYMENT_ROLLBACK,
+        repair: DEPLOYMENT_ROLLBACK_TIME,
       }),
     };
     return badChangeKeys.read(node.withDefaults(own, "field data"));
@@ -87,10 +90,13 @@ export const change = map({
     sourced(1, "one target at a time"),
   ),
   pause: optional(duration, "bake time between stages"),
-  takes: optional(time, "downtime per target, excluding a host's drain and an instance's startup"),
+  takes: optional(
+    durationDistribution,
+    "downtime per target, excluding a host's drain and an instance's startup",
+  ),
   blocked: optional(word("wait", "power-off"), "action if an instance blocks a drain: `wait` or `power-off`"),
   failures: optional(
-    withFieldData(named(badChange, "failure modes"), "change"),
+    withFieldData(mapOfNamedEntries(badChange, "failure modes"), "change"),
     "bad changes, which can fail every target that they reach",
   ),
 });

@@ -4,26 +4,32 @@
  * platform defines the alternatives and the engine policies that each implies.
  */
 
-import type { Choices, Option, Options, Platform, Policies } from "../../catalog/platforms/platform.ts";
+import type {
+  Platform,
+  PlatformMethods,
+  PlatformOption,
+  PlatformOptions,
+  PolicyDefaults,
+} from "../../catalog/platforms/platform.ts";
 import { type DefaultTree, type DefaultValue, mergeDefaults } from "../../catalog/sourced-default.ts";
-import { suggestion } from "../../text/nearest.ts";
+import { spellingSuggestionText } from "../../text/nearest.ts";
 import { parseUnit } from "../../text/units.ts";
 import { isMap, mapValues, type RawMap } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { exactKeyCountSchema, map } from "./maps.ts";
 import { podAmount } from "./pod-amounts.ts";
-import { POLICY_SETTINGS, withSource } from "./policies.ts";
+import { POLICY_SETTINGS, policyDefaultsWithSource } from "./policies.ts";
 import { duration, quantity } from "./quantities.ts";
-import { time } from "./time.ts";
+import { durationDistribution } from "./time.ts";
 import {
   count,
   describeValue,
   flag,
   type JsonSchema,
   optional,
+  type SchemaType,
   type Setting,
   setting,
-  type Type,
   toFlowYaml,
   word,
 } from "./type.ts";
@@ -58,7 +64,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
  */
 export function selectedAlternativeIn(
   node: ConfigNode,
-  types: Readonly<Record<string, Type<unknown>>>,
+  types: Readonly<Record<string, SchemaType<unknown>>>,
 ): { name: string; inside?: ConfigNode } {
   const known = Object.keys(types);
   const written = isMap(node.value) ? node.value : (SYNONYMS[String(node.value)] ?? node.value);
@@ -92,7 +98,9 @@ export function selectedAlternativeIn(
       `expected exactly one option (${known.join(", ")}), with any settings under its name: {${known[0]}: {...}}`,
     );
   if (!known.includes(name))
-    throw new InvalidValueError(`${describeValue(name)} is not valid here; ${suggestion(name, known)}`);
+    throw new InvalidValueError(
+      `${describeValue(name)} is not valid here; ${spellingSuggestionText(name, known)}`,
+    );
   node.recordValue(name);
   return { name, ...(isMap(written) && { inside: node.at(name) }) };
 }
@@ -102,7 +110,7 @@ export function selectedAlternativeIn(
  * to the first instance restart. It replaces the platform's own timings.
  */
 const TAKES = optional(
-  time,
+  durationDistribution,
   "measured time from a host failure to the first instance restart; replaces the platform's timings",
 );
 
@@ -110,9 +118,9 @@ const TAKES = optional(
  * Returns the schema type of a scenario key that selects one named alternative from `choices`, optionally
  * with values for that alternative's parameters.
  */
-export function choiceOf(choices: Choices): Type<SelectedChoice> {
+export function choiceTypeFor(choices: PlatformMethods): SchemaType<SelectedChoice> {
   const types = mapValues(choices, ({ settings, recovery }) =>
-    map({ ...settingsOf(settings), ...(recovery?.by && { takes: TAKES }) }),
+    map({ ...optionsAsSettings(settings), ...(recovery?.by && { takes: TAKES }) }),
   );
   return {
     words: Object.keys(choices).join(", "),
@@ -140,8 +148,8 @@ export function choiceOf(choices: Choices): Type<SelectedChoice> {
 export const NATIVE_REBALANCER = "native";
 
 /** Returns the schema type of a cluster's `rebalancing` key. */
-export function rebalancingTypeFor({ name, rebalancing }: Platform): Type<SelectedChoice> {
-  const type = choiceOf(rebalancing);
+export function rebalancingTypeFor({ name, rebalancing }: Platform): SchemaType<SelectedChoice> {
+  const type = choiceTypeFor(rebalancing);
   const own = Object.keys(rebalancing).find((choice) => choice !== "none");
   return {
     words: own === undefined ? type.words : `${type.words}, ${NATIVE_REBALANCER}`,
@@ -161,7 +169,7 @@ export function rebalancingTypeFor({ name, rebalancing }: Platform): Type<Select
  */
 function measured(
   takes: DefaultValue,
-  { recovery: { by, fencingPerPeerBatch } = {} }: Policies,
+  { recovery: { by, fencingPerPeerBatch } = {} }: PolicyDefaults,
 ): DefaultTree {
   const noticed = by?.value === "operator" ? "0s" : takes;
   const recovery = { deadAfter: noticed, primaryLostAfter: noticed, fencing: "0s", preparation: "0s" };
@@ -169,20 +177,20 @@ function measured(
   // measured time already includes it.
   const peers = fencingPerPeerBatch === undefined ? {} : { fencingPerPeerBatch: "0s" };
   const acting = noticed === takes ? {} : { operator: takes };
-  return withSource(
+  return policyDefaultsWithSource(
     { recovery: { ...recovery, ...peers, ...acting } },
     { source: "your measured recovery time (`takes`)" },
   );
 }
 
 /** Returns the JSON Schema for selecting one of `types`: a name, or a map from one name to its settings. */
-export function choiceJsonSchema(types: Readonly<Record<string, Type<unknown>>>): JsonSchema {
+export function choiceJsonSchema(types: Readonly<Record<string, SchemaType<unknown>>>): JsonSchema {
   const inside = mapValues(types, ({ schema }) => schema);
   return { anyOf: [{ enum: Object.keys(types) }, exactKeyCountSchema(1, inside)] };
 }
 
 /** Converts product options into schema settings, whose defaults are those that the product ships with. */
-export function settingsOf(options: Options = {}): Record<string, Setting<unknown>> {
+export function optionsAsSettings(options: PlatformOptions = {}): Record<string, Setting<unknown>> {
   return mapValues(options, (option) => setting(typeOf(option), option.meaning, option.otherwise));
 }
 
@@ -191,7 +199,7 @@ const KUBERNETES_RATE = /^(0|[\d.]+[KMG]i?)$/;
 const bandwidth = quantity("bandwidth", { usualUnit: "MiB/s" });
 
 /** The schema type of a rate in bytes per second. It also accepts a Kubernetes quantity such as `64Mi`. */
-const rate: Type<number> = {
+const rate: SchemaType<number> = {
   ...bandwidth,
   schema: { anyOf: [bandwidth.schema, { type: "string", pattern: KUBERNETES_RATE.source }, { const: 0 }] },
   read: (node) =>
@@ -202,9 +210,14 @@ const rate: Type<number> = {
  * Returns the schema type of a product option. Unless the option declares its type, the type is inferred from
  * its default value.
  */
-function typeOf({ type, words, usualUnit, otherwise: { value: example } }: Option): Type<unknown> {
+function typeOf({
+  type,
+  words,
+  usualUnit,
+  otherwise: { value: example },
+}: PlatformOption): SchemaType<unknown> {
   if (words !== undefined) return word(...words);
-  if (type !== undefined) return { time, amount: podAmount, rate }[type];
+  if (type !== undefined) return { time: durationDistribution, amount: podAmount, rate }[type];
   if (usualUnit !== undefined) return quantity("duration", { usualUnit });
   if (typeof example === "boolean") return flag;
   if (typeof example === "number") return count(0);
@@ -216,7 +229,7 @@ function typeOf({ type, words, usualUnit, otherwise: { value: example } }: Optio
  * engine uses. Each value is labeled with where it came from: the citation for the option's default, or
  * "<option>, set by you".
  */
-function policiesOf(options: Options, values: RawMap, written: RawMap, tuned: RawMap): DefaultTree {
+function policiesOf(options: PlatformOptions, values: RawMap, written: RawMap, tuned: RawMap): DefaultTree {
   return Object.entries(options).reduce((merged: DefaultTree, [name, { otherwise, sets }]) => {
     // Skip an option whose value was invalid. Its error has already been reported.
     if (values[name] === undefined) return merged;
@@ -224,7 +237,7 @@ function policiesOf(options: Options, values: RawMap, written: RawMap, tuned: Ra
     const from = isWritten ? { source: `${name}, set by you` } : otherwise;
     return mergeDefaults(
       merged,
-      withSource(sets(values[name] as never, tuned as Record<string, number>, isWritten), from),
+      policyDefaultsWithSource(sets(values[name] as never, tuned as Record<string, number>, isWritten), from),
     );
   }, {});
 }
@@ -233,9 +246,9 @@ function policiesOf(options: Options, values: RawMap, written: RawMap, tuned: Ra
  * Returns the schema type of a cluster's `platform` key: `vsphere`, or with options `{openstack:
  * {service_down_time: 120s}}`.
  */
-export function platformType(platform: Platform): Type<SelectedChoice> {
+export function platformType(platform: Platform): SchemaType<SelectedChoice> {
   return {
-    ...choiceOf({ [platform.name]: { does: platform.title, settings: platform.options } }),
+    ...choiceTypeFor({ [platform.name]: { does: platform.title, settings: platform.options } }),
     words: "a platform name, optionally with settings: {openstack: {service_down_time: 120s}}",
   };
 }

@@ -3,13 +3,13 @@
  * rebalancing and storage, and the cluster's other scenario keys.
  */
 
-import type { EnginePolicies, Platform, Policies } from "../../catalog/platforms/platform.ts";
+import type { EnginePolicies, Platform, PolicyDefaults } from "../../catalog/platforms/platform.ts";
 import { type DefaultTree, mergeDefaults } from "../../catalog/sourced-default.ts";
 import { mapValues } from "../paths.ts";
 import type { SelectedChoice } from "./choices.ts";
 import { ConfigNode, ReadContext } from "./config-node.ts";
 import { resetPolicies } from "./people.ts";
-import { POLICY_TYPES, withSource } from "./policies.ts";
+import { POLICY_TYPES, policyDefaultsWithSource } from "./policies.ts";
 import type { StorageSpec } from "./storage.ts";
 
 export type ClusterPolicies = Omit<EnginePolicies, "store">;
@@ -48,7 +48,7 @@ export function clusterPolicies(node: ConfigNode, on: Platform, keys: PolicySett
     platform.policies(platform.values),
     rebalancing.policies(platform.values),
     recovery.policies(platform.values, storage.store?.policies),
-    withSource(
+    policyDefaultsWithSource(
       {
         admission: admissionOf(spare),
         proactive: { mode: proactive === "none" ? "off" : proactive },
@@ -57,9 +57,9 @@ export function clusterPolicies(node: ConfigNode, on: Platform, keys: PolicySett
       },
       { source: "" },
     ),
-    withSource({ recovery: resetPolicies(node.at("reset")) }, { source: "" }),
+    policyDefaultsWithSource({ recovery: resetPolicies(node.at("reset")) }, { source: "" }),
     keys.networkGap &&
-      withSource({ migration: { networkGap: node.at("networkGap").written } }, { source: "" }),
+      policyDefaultsWithSource({ migration: { networkGap: node.at("networkGap").written } }, { source: "" }),
   );
   // `quorate explain` lists default values by key path, so each policy value in `defaults` needs a path. Nest
   // them under a made-up key, `policies`, to give them one. That key is not part of the scenario format.
@@ -78,7 +78,7 @@ export function clusterPolicies(node: ConfigNode, on: Platform, keys: PolicySett
  * does not record where each value came from.
  */
 export function mergedRecoveryPolicy(
-  ...layers: readonly (Policies | undefined)[]
+  ...layers: readonly (PolicyDefaults | undefined)[]
 ): EnginePolicies["recovery"] {
   return new ConfigNode(new ReadContext(), [], undefined, mergeLayers(...layers))
     .at("recovery")
@@ -86,7 +86,7 @@ export function mergedRecoveryPolicy(
 }
 
 /** Merges `layers` of policies, with later layers overriding earlier ones. */
-function mergeLayers(...layers: readonly (Policies | DefaultTree | undefined)[]): DefaultTree {
+function mergeLayers(...layers: readonly (PolicyDefaults | DefaultTree | undefined)[]): DefaultTree {
   return layers.reduce(
     (base: DefaultTree, overlay) => mergeDefaults(base, (overlay ?? {}) as DefaultTree),
     {},

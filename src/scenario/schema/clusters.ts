@@ -1,23 +1,28 @@
 /** The schema of clusters: the platform, its hosts and instances, and the platform features in use. */
 
-import { ALL_PLATFORMS, type Choices, PLATFORMS, type Platform } from "../../catalog/platforms/index.ts";
+import {
+  ALL_PLATFORMS,
+  MACHINE_PLATFORMS,
+  type Platform,
+  type PlatformMethods,
+} from "../../catalog/platforms/index.ts";
 import { kubernetes } from "../../catalog/platforms/kubernetes.ts";
 import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
-import { suggestion } from "../../text/nearest.ts";
+import { spellingSuggestionText } from "../../text/nearest.ts";
 import { asMap, isMap, type RawMap } from "../paths.ts";
-import { choiceOf, platformType, rebalancingTypeFor } from "./choices.ts";
+import { choiceTypeFor, platformType, rebalancingTypeFor } from "./choices.ts";
 import { type ClusterPolicies, clusterPolicies } from "./cluster-policies.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { hostGroupType } from "./hosts.ts";
-import { demand, EVICTIONS, instanceGroupTypeFor } from "./instances.ts";
-import { map, named, withCountShorthand } from "./maps.ts";
+import { demand, EVICTION_MODES, instanceGroupTypeFor } from "./instances.ts";
+import { map, mapOfNamedEntries, withCountShorthand } from "./maps.ts";
 import { type Money, money } from "./money.ts";
-import { ACTIVE_MEMORY, activeMemory, overload } from "./overload.ts";
+import { activeMemory, DEFAULT_ACTIVE_MEMORY, overload } from "./overload.ts";
 import { reset } from "./people.ts";
-import { capacity, size } from "./quantities.ts";
-import { name as domainName, type Name } from "./reference.ts";
+import { resourceReservation, size } from "./quantities.ts";
+import { name as domainName, type NameAtPath } from "./reference.ts";
 import { storageTypeFor } from "./storage.ts";
-import { time } from "./time.ts";
+import { durationDistribution } from "./time.ts";
 import {
   count,
   describeValue,
@@ -27,8 +32,8 @@ import {
   number,
   optional,
   required,
+  type SchemaType,
   setting,
-  type Type,
   text,
   toFlowYaml,
   type ValueOf,
@@ -58,7 +63,7 @@ const pool = map({
     "shares per vCPU, which also weight memory: `low` (500), `normal` (1000), `high` (2000), or a number",
     sourced("normal", "all pools have equal shares"),
   ),
-  reserved: optional(capacity, "CPU and memory reservation shared by the pool's instances"),
+  reserved: optional(resourceReservation, "CPU and memory reservation shared by the pool's instances"),
 });
 
 /**
@@ -85,7 +90,7 @@ const COMMON_DEFAULTS: DefaultTree = {
     cpu: sourced("unlimited", "only reservations limit placement"),
     memory: sourced("unlimited", "only reservations limit placement"),
   },
-  activeMemory: ACTIVE_MEMORY,
+  activeMemory: DEFAULT_ACTIVE_MEMORY,
   overload: {},
   evc: sourced(false, "each host exposes its native CPU generation"),
   spare: sourced(0, "no failover capacity is reserved"),
@@ -102,11 +107,11 @@ const keysOn = (platform: Platform) => ({
     "management plane: the service required for restarts, migration and maintenance; `none` means always available",
   ),
   hosts: required(
-    named(withCountShorthand(hostGroupType(platform.hosts)), "host groups", "{esx: 8}"),
+    mapOfNamedEntries(withCountShorthand(hostGroupType(platform.hosts)), "host groups", "{esx: 8}"),
     "host groups",
   ),
   instances: optional(
-    named(
+    mapOfNamedEntries(
       withCountShorthand(instanceGroupTypeFor(platform)),
       "instance groups",
       "{worker: {count: 8, cpu: 8, memory: 32GB}}",
@@ -128,7 +133,10 @@ const keysOn = (platform: Platform) => ({
     }),
     "maximum overcommit ratios: `overcommit: {cpu: 4, memory: 1}`",
   ),
-  recovery: setting(choiceOf(platform.recovery), "HA policy that restarts instances after a host failure"),
+  recovery: setting(
+    choiceTypeFor(platform.recovery),
+    "HA policy that restarts instances after a host failure",
+  ),
   rebalancing: setting(
     rebalancingTypeFor(platform),
     "automatic load balancing, such as DRS; `native` selects the platform's own",
@@ -138,7 +146,7 @@ const keysOn = (platform: Platform) => ({
     "an array's name; `mirrored` arrays; a distributed datastore; `shared` (never fails); `local` (ties instances to their host); or `empty` (ephemeral)",
   ),
   diskTimeout: optional(
-    time,
+    durationDistribution,
     "storage stall after which a guest needs a reset; a distribution, such as `diskTimeout: {60%: 1m..1h, rest: never}`, is drawn for each guest and stall",
   ),
   reset: optional(
@@ -146,12 +154,12 @@ const keysOn = (platform: Platform) => ({
     "time for one responder to reset or start a batch of guests: `reset: 2m` or `reset: {takes: 2m, atOnce: 1}`",
   ),
   eviction: setting(
-    word(...EVICTIONS),
+    word(...EVICTION_MODES),
     "eviction strategy when a host is drained: `migrate`, `migrate-if-possible` or `restart`",
   ),
   migration: optional(word("none"), "`none` disables live migration"),
   networkGap: optional(
-    time,
+    durationDistribution,
     "time that an instance is unreachable after a live migration; by default the platform's",
   ),
   demand: setting(demand, "CPU utilization of instances, from night to day: `demand: 20%..40%`"),
@@ -163,9 +171,9 @@ const keysOn = (platform: Platform) => ({
     overload,
     "when a lack of CPU or memory harms an instance: `overload: {degraded: 5%, down: 60%}`; `none` ignores it",
   ),
-  pools: optional(named(pool), "resource pools, each with `shares` and `reserved`"),
+  pools: optional(mapOfNamedEntries(pool), "resource pools, each with `shares` and `reserved`"),
   stopped: optional(
-    named(list(stoppedVm), "hosts"),
+    mapOfNamedEntries(list(stoppedVm), "hosts"),
     "powered-off VMs that keep their claims on a host, as in OpenStack: `stopped: {esx-01: {cpu: 4, memory: 16GiB}}`, or a list for each host",
   ),
   evc: setting(flag, "Enhanced vMotion Compatibility (EVC): all hosts expose the oldest CPU generation"),
@@ -205,11 +213,15 @@ function kubernetesCluster(): ReturnType<typeof clusterOn> {
       meaning: "the service that stands for the Kubernetes API; by default it never fails",
     },
     hosts: required(
-      named(withCountShorthand(hostGroupType(kubernetes.hosts, true)), "host groups", "{node: 8}"),
+      mapOfNamedEntries(
+        withCountShorthand(hostGroupType(kubernetes.hosts, true)),
+        "host groups",
+        "{node: 8}",
+      ),
       "node groups",
     ),
     instances: optional(
-      named(
+      mapOfNamedEntries(
         withCountShorthand(workloadType(kubernetes)),
         "workloads",
         "{web: {count: 3, cpu: 500m, memory: 1GiB}}",
@@ -231,9 +243,9 @@ function kubernetesCluster(): ReturnType<typeof clusterOn> {
   return { ...type, read: (node) => ({ ...WITHOUT_VMS, ...type.read(node) }) };
 }
 
-const costs: Type<Readonly<Record<string, Money>> | Money> = either(
+const costs: SchemaType<Readonly<Record<string, Money>> | Money> = either(
   money(),
-  named(money()),
+  mapOfNamedEntries(money()),
   (written) => !isMap(written),
 );
 
@@ -254,16 +266,16 @@ export interface ClusterSpec extends ValueOf<ReturnType<typeof clusterOn>> {
   readonly on: Platform;
   readonly policies: ClusterPolicies;
   /** The topology key of the zones of a Kubernetes cluster, if the scenario names one. */
-  readonly zone?: Name;
+  readonly zone?: NameAtPath;
   /** True if the cluster uses its platform's default management plane. */
   readonly isSelfManaged: boolean;
 }
 
-export const cluster: Type<ClusterSpec> = {
+export const cluster: SchemaType<ClusterSpec> = {
   words: "a cluster: {platform: vsphere, hosts: {esx: {count: 8}}, ...}",
   schema: {},
   get settings() {
-    return clusterTypeForPlatform(PLATFORMS[0]).settings;
+    return clusterTypeForPlatform(MACHINE_PLATFORMS[0]).settings;
   },
   read: (node) => {
     if (!isMap(node.written))
@@ -315,7 +327,8 @@ function countedClusterMessage(name: string, { platform = "plain", hosts }: RawM
  * Returns the default `recovery` and `rebalancing` of a platform, which are the first choices that it lists.
  */
 function defaultChoices({ recovery, rebalancing }: Platform): DefaultTree {
-  const first = (choices: Choices) => sourced(Object.keys(choices)[0], "the platform's default behavior");
+  const first = (choices: PlatformMethods) =>
+    sourced(Object.keys(choices)[0], "the platform's default behavior");
   return { recovery: first(recovery), rebalancing: first(rebalancing) };
 }
 
@@ -330,7 +343,7 @@ function platformIn({ written }: ConfigNode): Platform {
   if (platformName === undefined)
     throw new InvalidValueError(`"platform" is missing; use one of ${PLATFORM_NAMES.join(", ")}`);
   throw new InvalidValueError(
-    `there is no platform ${describeValue(platformName)}; ${suggestion(String(platformName), PLATFORM_NAMES)}`,
+    `there is no platform ${describeValue(platformName)}; ${spellingSuggestionText(String(platformName), PLATFORM_NAMES)}`,
   );
 }
 
@@ -338,12 +351,15 @@ function platformIn({ written }: ConfigNode): Platform {
  * Returns the JSON Schema of a cluster for editors: the common keys, plus a conditional schema with the
  * values that each platform accepts.
  */
-export function clusterSchema(): Type<ClusterSpec>["schema"] {
+export function clusterSchema(): SchemaType<ClusterSpec>["schema"] {
   const platformKeys = ["platform", "recovery", "rebalancing", "storage"];
   const keysIn = (platform: Platform) =>
     clusterTypeForPlatform(platform).schema.properties as Record<string, object>;
-  const properties = { ...keysIn(PLATFORMS[0]), ...Object.fromEntries(platformKeys.map((key) => [key, {}])) };
-  const { required: _, ...schema } = clusterTypeForPlatform(PLATFORMS[0]).schema;
+  const properties = {
+    ...keysIn(MACHINE_PLATFORMS[0]),
+    ...Object.fromEntries(platformKeys.map((key) => [key, {}])),
+  };
+  const { required: _, ...schema } = clusterTypeForPlatform(MACHINE_PLATFORMS[0]).schema;
   const { required: __, ...ofKubernetes } = clusterTypeForPlatform(kubernetes).schema;
   const runsOn = ({ name }: Platform): object => ({
     properties: { platform: { anyOf: [{ const: name }, { type: "object", required: [name] }] } },
@@ -352,7 +368,7 @@ export function clusterSchema(): Type<ClusterSpec>["schema"] {
   const ofMachines = {
     ...schema,
     properties: { ...properties, platform: { anyOf: [{ enum: PLATFORM_NAMES }, { type: "object" }] } },
-    allOf: PLATFORMS.map((platform) => ({
+    allOf: MACHINE_PLATFORMS.map((platform) => ({
       if: runsOn(platform),
       // biome-ignore lint/suspicious/noThenProperty: "then" is a JSON Schema keyword.
       then: { properties: Object.fromEntries(platformKeys.map((key) => [key, keysIn(platform)[key]])) },

@@ -2,10 +2,10 @@
  * Adds the default probability that a management plane, network device or array fails to start after a power
  * loss.
  */
-import { CONTROL_PLANE_NO_START, NO_START } from "../../catalog/recovery-tails.ts";
+import { CONTROL_PLANE_NO_START, NO_START_MODE_NAME } from "../../catalog/recovery-tails.ts";
 import { type DefaultTree, mergeDefaults } from "../../catalog/sourced-default.ts";
 import { isMap, type RawMap, valueAt } from "../paths.ts";
-import { KINDS, kindOfName } from "./kinds.ts";
+import { DOMAIN_KINDS, kindOfName } from "./kinds.ts";
 import { managementPlaneOf } from "./management.ts";
 
 /**
@@ -19,14 +19,16 @@ export function withColdStarts(defaults: DefaultTree, scenario: RawMap): Default
   if (clusters.length === 0) return defaults;
   const services = clusters.flatMap(([name]) => {
     const plane = managementPlaneOf(name, scenario, defaults);
-    return plane === undefined ? [] : [[plane, { failures: { [NO_START]: CONTROL_PLANE_NO_START } }]];
+    return plane === undefined
+      ? []
+      : [[plane, { failures: { [NO_START_MODE_NAME]: CONTROL_PLANE_NO_START } }]];
   });
   const domains = Object.entries(isMap(scenario.domains) ? scenario.domains : {}).flatMap(
     ([name, domain]) => {
       if (!isMap(domain) || domain.between !== undefined) return [];
       const canLosePower = (domain.in ?? domain.per ?? domain.needs) !== undefined;
-      const failure = KINDS[String(domain.kind ?? kindOfName(name))]?.noStart;
-      return canLosePower && failure ? [[name, { failures: { [NO_START]: failure } }]] : [];
+      const failure = DOMAIN_KINDS[String(domain.kind ?? kindOfName(name))]?.noStart;
+      return canLosePower && failure ? [[name, { failures: { [NO_START_MODE_NAME]: failure } }]] : [];
     },
   );
   return mergeDefaults(defaults, {

@@ -6,7 +6,7 @@ import { isMap, type RawMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { map } from "./maps.ts";
 import { interval, parseQuantity, percentage } from "./quantities.ts";
-import { list, optional, required, type Type, text, type ValueOf } from "./type.ts";
+import { list, optional, required, type SchemaType, text, type ValueOf } from "./type.ts";
 
 /** The tolerance for the sum of alpha factors, since published factors are rounded. */
 const ROUNDING = 0.001;
@@ -47,7 +47,7 @@ export interface CommonCauseModelSpec extends Omit<ValueOf<typeof models>, "amon
  * The schema of a common-cause model, such as `{beta: 10%, among: rack}` or the short forms `{10%: rack}` and
  * `{10%: all}`.
  */
-export const commonCauseModel: Type<CommonCauseModelSpec> = {
+export const commonCauseModel: SchemaType<CommonCauseModelSpec> = {
   ...models,
   read: (node) => {
     const { among = "all", ...model } = models.read(

@@ -46,7 +46,7 @@ export interface Diagnostic {
   readonly code?: "reservations-exceed-capacity" | "too-many-tokens";
 }
 
-export type Origin = "set by you" | "field data" | "platform default" | "default" | "assumption";
+export type ValueOrigin = "set by you" | "field data" | "platform default" | "default" | "assumption";
 
 /** An effective value with its origin, as `quorate explain` prints it. */
 export interface ExplainedValue {
@@ -56,7 +56,7 @@ export interface ExplainedValue {
   readonly path: string;
   /** The value in scenario syntax. */
   readonly value: string;
-  readonly origin: Origin;
+  readonly origin: ValueOrigin;
   readonly source?: string;
   /** The plausible range of a built-in failure rate or repair time. */
   readonly range?: PlausibleRange;
@@ -133,7 +133,7 @@ export class ConfigNode {
    * The label, such as "platform default", with which `quorate explain` says where a value in `defaults` came
    * from.
    */
-  readonly #origin: Origin;
+  readonly #origin: ValueOrigin;
   readonly #meaning: string | undefined;
 
   constructor(
@@ -141,7 +141,7 @@ export class ConfigNode {
     path: KeyPath,
     written: unknown,
     defaults?: SourcedDefault | DefaultTree,
-    origin: Origin = "default",
+    origin: ValueOrigin = "default",
     meaning?: string,
   ) {
     this.#context = context;

@@ -6,33 +6,33 @@ import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import { SITE_LINK } from "../../model/sites.ts";
 import { isMap, mapValues } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
-import { age, type FailureSpec, failuresOf } from "./failures.ts";
-import { defaultRechargeFactor, KINDS, kindOfName } from "./kinds.ts";
+import { age, type FailureSpec, failureModesTypeFor } from "./failures.ts";
+import { DOMAIN_KINDS, defaultRechargeFactor, kindOfName } from "./kinds.ts";
 import { map } from "./maps.ts";
 import { money } from "./money.ts";
 import { checkPerExcludesIn, places } from "./places.ts";
 import { name, names, references } from "./reference.ts";
-import { time } from "./time.ts";
+import { durationDistribution } from "./time.ts";
 import {
   count,
   describeValue,
   flag,
   number,
   optional,
+  type SchemaType,
   setting,
-  type Type,
   type ValueOf,
   word,
 } from "./type.ts";
 
-const kinds = Object.keys(KINDS);
+const kinds = Object.keys(DOMAIN_KINDS);
 
 /**
  * The schema type of a battery's `recharge` key: the recharge time divided by the time that the battery
  * lasts. It is a ratio rather than a duration, because a data sheet's recharge time holds for only one power
  * draw. The ratio holds for any power draw.
  */
-const rechargeFactor: Type<number> = {
+const rechargeFactor: SchemaType<number> = {
   ...number(0),
   read: (node) => {
     if (typeof node.value !== "string") return number(0).read(node);
@@ -46,7 +46,7 @@ const rechargeFactor: Type<number> = {
  * The schema type of the key `shutsDown`, which makes hosts shut down their instances gracefully before the
  * ride-through time ends. It is a boolean, or `always` to shut down even if the supply has returned.
  */
-const shutdown: Type<boolean | "always"> = {
+const shutdown: SchemaType<boolean | "always"> = {
   words: "true, false or always",
   schema: { anyOf: [flag.schema, { enum: ["always"] }] },
   read: (node) => {
@@ -71,7 +71,7 @@ const domainOf = (kind: string) =>
       "dependencies; those of a site, zone, room, row or rack apply to everything in it",
     ),
     lasts: optional(
-      time,
+      durationDistribution,
       "ride-through (autonomy) time: how long dependents survive an outage, on battery or thermal inertia",
     ),
     recharge: optional(
@@ -83,22 +83,22 @@ const domainOf = (kind: string) =>
       "hosts shut down their instances gracefully before `lasts` expires; with `always`, even if the supply has returned",
     ),
     start: setting(
-      time,
+      durationDistribution,
       "startup time after power returns; for a generator, after the primary supply fails",
       sourced("0s", "no startup delay"),
     ),
     age,
-    failures: setting(failuresOf(kind), "failure modes"),
+    failures: setting(failureModesTypeFor(kind), "failure modes"),
     cost: optional(money(), "cost per domain"),
   });
 
-const types = mapValues(KINDS, (_, kind) => domainOf(kind));
+const types = mapValues(DOMAIN_KINDS, (_, kind) => domainOf(kind));
 
 export interface DomainSpec extends Omit<ValueOf<ReturnType<typeof domainOf>>, "failures"> {
   readonly failures: Readonly<Record<string, FailureSpec>>;
 }
 
-export const domain: Type<DomainSpec> = {
+export const domain: SchemaType<DomainSpec> = {
   ...types.rack,
   words: "a domain: {} for the defaults of its kind, or a map with count, in, needs, failures, ...",
   read: (node) => {
@@ -108,7 +108,7 @@ export const domain: Type<DomainSpec> = {
       throw new InvalidValueError(
         `a domain cannot be a list; write a separate entry for each: ${node.written.map((name) => `${name}: {kind: ${kind}}`).join(", ")}`,
       );
-    const { failures, lasts, start } = KINDS[kind];
+    const { failures, lasts, start } = DOMAIN_KINDS[kind];
     const keys = isMap(node.written) ? node.written : {};
     const hasRideThrough = (keys.lasts ?? lasts) !== undefined;
     if (!hasRideThrough && keys.recharge !== undefined)
@@ -128,7 +128,7 @@ export const domain: Type<DomainSpec> = {
       kind: sourced(kind, kind === SITE_LINK ? "inferred from `between`" : "inferred from the name"),
       failures: { ...failures, ...(node.at("failures").defaults as DefaultTree | undefined) },
       ...(lasts && { lasts }),
-      ...(hasRideThrough && { recharge: defaultRechargeFactor(KINDS[kind]) }),
+      ...(hasRideThrough && { recharge: defaultRechargeFactor(DOMAIN_KINDS[kind]) }),
       ...(start && { start }),
     };
     checkPerExcludesIn(node);

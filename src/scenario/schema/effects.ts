@@ -5,12 +5,12 @@
 
 import type { Effect, Slowness } from "../../model/effects.ts";
 import { isDefragmentation } from "../../model/failures.ts";
-import { nearest } from "../../text/nearest.ts";
+import { mostSimilarName } from "../../text/nearest.ts";
 import { isMap, type RawMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { map } from "./maps.ts";
-import { areShares, duration, parseMixtureWeights, quantity } from "./quantities.ts";
-import { describeValue, optional, required, type Type, value, word } from "./type.ts";
+import { areMixtureWeights, duration, parseMixtureWeights, quantity } from "./quantities.ts";
+import { describeValue, optional, required, type SchemaType, value, word } from "./type.ts";
 
 export interface EffectSpec {
   /**
@@ -62,7 +62,7 @@ const WORDS = `${Object.keys(EFFECTS).join(", ")}, {slow: {network: 50%}}, ${DEA
  * The schema type of the `effect` key: a word such as `down`, `{slow: {network: 50%}}`, or a mix such as
  * `{90%: down, 10%: destroyed}`.
  */
-export const effect: Type<EffectSpec> = {
+export const effect: SchemaType<EffectSpec> = {
   words: WORDS,
   schema: {
     anyOf: [
@@ -109,7 +109,7 @@ function unknownEffectMessage(written: unknown): string {
   const name = isMap(written) ? (Object.keys(written)[0] ?? "") : String(written);
   const near = LIKE_HANGING.test(name)
     ? "hanging"
-    : nearest(name.replace(/^defrag.*/, "defragmenting"), Object.keys(EFFECTS));
+    : mostSimilarName(name.replace(/^defrag.*/, "defragmenting"), Object.keys(EFFECTS));
   const guess = near === undefined ? "the" : `did you mean ${JSON.stringify(near)}? The`;
   return `${describeValue(written)} is not valid here; ${guess} effects are ${WORDS}`;
 }
@@ -123,13 +123,13 @@ export function instanceEffectProblem({ effect, slow }: EffectSpec): string | un
 }
 
 /** The error message for a failure domain that is given the effect `defragmenting`. */
-export const DEFRAGMENTED_DOMAIN =
+export const DEFRAGMENTED_DOMAIN_ERROR =
   "a domain cannot be defragmented; write defragmenting on the hosts or instances that are etcd members";
 
 function parseEffectMix(written: unknown): EffectSpec {
   const entries = Object.entries(written as RawMap);
   const keys = entries.map(([key]) => key);
-  if (!areShares(keys) || entries.some(([, word]) => word !== "down" && word !== "destroyed"))
+  if (!areMixtureWeights(keys) || entries.some(([, word]) => word !== "down" && word !== "destroyed"))
     throw new InvalidValueError(
       'only "down" and "destroyed" can be combined by probability: {90%: down, 10%: destroyed}',
     );

@@ -2,10 +2,10 @@
  * The schema of the key `exported`, where `import` records totals of the VMs in the inventory exports.
  * `quorate size` reads these totals.
  */
-import { suggestion } from "../../text/nearest.ts";
+import { spellingSuggestionText } from "../../text/nearest.ts";
 import { parseUnit } from "../../text/units.ts";
 import { isMap, type KeyPath, mapValues, type RawMap } from "../paths.ts";
-import type { Type } from "./type.ts";
+import type { SchemaType } from "./type.ts";
 
 /**
  * The kinds of totals. `placeholders` stand for VMs that disaster recovery would start, and `replicas` are
@@ -28,7 +28,7 @@ const KINDS = [
   "widest",
   "limited",
 ] as const;
-export type ExportedKind = (typeof KINDS)[number];
+export type ExportedTotalKind = (typeof KINDS)[number];
 
 /** The count and total resources of one kind of exported VM. Sizes are in bytes. */
 export interface ExportedTotal {
@@ -53,7 +53,7 @@ export interface ExportedTotal {
   readonly keep?: boolean;
 }
 
-export type ExportedTotals = Readonly<Partial<Record<ExportedKind, ExportedTotal>>>;
+export type ExportedTotals = Readonly<Partial<Record<ExportedTotalKind, ExportedTotal>>>;
 
 const SIZES = ["memory", "disk", "onArrays"];
 const FIELDS = ["count", "cpu", ...SIZES, "unknownDisks", "name", "factor", "groups", "keep"];
@@ -62,7 +62,7 @@ const FIELDS = ["count", "cpu", ...SIZES, "unknownDisks", "name", "factor", "gro
  * The schema type of the key `exported`, which maps each cluster to its totals. No simulation uses them, so
  * `explain` does not list them.
  */
-export const exportedByCluster: Type<Readonly<Record<string, ExportedTotals>>> = {
+export const exportedByCluster: SchemaType<Readonly<Record<string, ExportedTotals>>> = {
   words: "a map from each cluster to its totals",
   schema: { type: "object", additionalProperties: { type: "object" } },
   read: (node) => {
@@ -73,7 +73,7 @@ export const exportedByCluster: Type<Readonly<Record<string, ExportedTotals>>> =
       }
       const unknown = Object.keys(written).find((key) => keys && !keys.includes(key));
       if (unknown === undefined) return written;
-      node.report(`unknown key; ${suggestion(unknown, keys ?? [])}`, [...path, unknown], true);
+      node.report(`unknown key; ${spellingSuggestionText(unknown, keys ?? [])}`, [...path, unknown], true);
       return {};
     };
     const fieldAt = (path: KeyPath, written: unknown): unknown => {

@@ -3,7 +3,7 @@
  * default modes key by key, `none` removes a mode, and `from` replaces the defaults with field data.
  */
 
-import { AFTER_DISK_TIMEOUT, COLD_START, NO_START } from "../../catalog/recovery-tails.ts";
+import { AFTER_DISK_TIMEOUT, COLD_START, NO_START_MODE_NAME } from "../../catalog/recovery-tails.ts";
 import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import {
   type Distribution,
@@ -20,9 +20,9 @@ import { HOUR, YEAR } from "../../text/units.ts";
 import { isMap, type RawMap } from "../paths.ts";
 import { type CommonCauseModelSpec, commonCauseModel } from "./common-causes.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
-import { DEFRAGMENTED_DOMAIN, type EffectSpec, effect, instanceEffectProblem } from "./effects.ts";
+import { DEFRAGMENTED_DOMAIN_ERROR, type EffectSpec, effect, instanceEffectProblem } from "./effects.ts";
 import { withFieldData } from "./field-data.ts";
-import { map, named } from "./maps.ts";
+import { map, mapOfNamedEntries } from "./maps.ts";
 import {
   duration,
   interval,
@@ -32,16 +32,16 @@ import {
   schemaOrUncertain,
 } from "./quantities.ts";
 import { parseMultiplier, scaleRate } from "./rate-multiplier.ts";
-import { type Name, name } from "./reference.ts";
-import { time, lifetime as timeToFailure } from "./time.ts";
+import { type NameAtPath, name } from "./reference.ts";
+import { durationDistribution, lifetime as timeToFailure } from "./time.ts";
 import {
   count,
   either,
   list,
   number,
   optional,
+  type SchemaType,
   setting,
-  type Type,
   text,
   type ValueOf,
   word,
@@ -74,7 +74,7 @@ export interface FailureSpec extends EffectSpec {
    */
   readonly atStart?: Chance & { readonly isAfterDiskTimeout?: true };
   readonly trigger?: Chance & {
-    readonly when: Name;
+    readonly when: NameAtPath;
     /**
      * True if an operator's mistake takes down a peer of the component being worked on, as when the wrong
      * host is rebooted.
@@ -85,7 +85,7 @@ export interface FailureSpec extends EffectSpec {
   readonly tested?: number;
   /** The repair time in seconds, or undefined for a guest crash, which a reset clears. */
   readonly repair?: Distribution;
-  readonly by?: Name;
+  readonly by?: NameAtPath;
   readonly hits?: CommonCauseModelSpec;
   readonly warning?: FailureWarning;
   readonly scope?: "machine" | "process";
@@ -94,7 +94,7 @@ export interface FailureSpec extends EffectSpec {
 const anyRate = quantity("percentage", { isPositive: true });
 
 /** The schema of an annualized failure rate, which must be below 100%. */
-const rate: Type<number> = {
+const rate: SchemaType<number> = {
   ...anyRate,
   schema: { ...anyRate.schema, pattern: `${anyRate.schema.pattern}|% (a|per) year$` },
   read: (node) => {
@@ -134,7 +134,7 @@ const settings = {
     "trigger for `chance`: a component that fails, a change, a service's `coldStart`, or a guest's `diskTimeout`",
   ),
   after: optional(
-    time,
+    durationDistribution,
     "delay from the trigger (canceled if that recovers first), or from the end of `lifetime`, to the failure",
   ),
   count: optional(count(1, 100_000), "number of identical parts that can each cause this failure"),
@@ -153,7 +153,7 @@ const settings = {
   warning: optional(
     map({
       share: optional(percentage, "percentage of failures that are predicted"),
-      ahead: optional(time, "lead time from the warning to the failure"),
+      ahead: optional(durationDistribution, "lead time from the warning to the failure"),
       severity: optional(
         word("moderate", "severe"),
         "severity of the warning, used by the cluster's `proactive` policy",
@@ -161,12 +161,12 @@ const settings = {
     }),
     "predictive failure alert: `warning: {share: 50%, ahead: 1h, severity: moderate}`",
   ),
-  noticed: optional(time, "time to detect the failure (MTTD)"),
+  noticed: optional(durationDistribution, "time to detect the failure (MTTD)"),
   tested: optional(
     positiveDuration,
     "proof-test interval; the fault stays latent until the next test or demand",
   ),
-  repair: optional(time, "repair time; an instance without one hangs until it is reset"),
+  repair: optional(durationDistribution, "repair time; an instance without one hangs until it is reset"),
   mttr: optional(duration, "mean time to repair (MTTR), exponentially distributed"),
   by: optional(
     name,
@@ -196,9 +196,9 @@ const SOFTWARE_FAILURE_MAPS = {
   service: map(serviceSettings, { repair: "4h" }) as typeof failureMap,
 };
 
-function failureOf(kind: string): Type<FailureSpec> {
+function failureOf(kind: string): SchemaType<FailureSpec> {
   const type = kind === "instance" || kind === "service" ? SOFTWARE_FAILURE_MAPS[kind] : failureMap;
-  const failure: Type<FailureSpec> = {
+  const failure: SchemaType<FailureSpec> = {
     ...type,
     read: (node) => {
       const times = parseMultiplier(node.written);
@@ -227,7 +227,7 @@ function failureOf(kind: string): Type<FailureSpec> {
         refuse(node, ["scope"], "applies only to a failure that stops a running instance; remove it");
       const { effect } = values;
       if (effect !== undefined && isDefragmentation(effect)) {
-        if (kind !== "instance" && kind !== "host") node.report(DEFRAGMENTED_DOMAIN, ["effect"]);
+        if (kind !== "instance" && kind !== "host") node.report(DEFRAGMENTED_DOMAIN_ERROR, ["effect"]);
         refuse(node, ["warning"], "does not apply to a defragmentation; remove it");
         return pauseFrom(node, values, effect);
       }
@@ -263,7 +263,7 @@ function failureOf(kind: string): Type<FailureSpec> {
           [...(isUndelayed ? [] : ["after"]), "hits", "noticed", "tested", "by"],
           "does not apply to a failure at instance startup; remove it",
         );
-      if (isAtStart && kind === "service" && node.path.at(-1) !== NO_START)
+      if (isAtStart && kind === "service" && node.path.at(-1) !== NO_START_MODE_NAME)
         refuse(node, ["chance"], 'requires "when" on a service: {chance: 5%, when: primary, repair: 1h}');
       if ((values.lifetime ?? userKeys.lifetime) === undefined)
         refuse(node, ["renewed"], 'requires "lifetime", because a constant failure rate has no age to reset');
@@ -398,6 +398,9 @@ export const age = setting(
  * Returns the type of the `failures` map for `kind`, which is "host", "instance", "service" or a kind of
  * domain.
  */
-export function failuresOf(kind: string): Type<Readonly<Record<string, FailureSpec>>> {
-  return withFieldData(named(failureOf(kind), "failure modes", "{crash: {mtbf: 2y, repair: 10m}}"), kind);
+export function failureModesTypeFor(kind: string): SchemaType<Readonly<Record<string, FailureSpec>>> {
+  return withFieldData(
+    mapOfNamedEntries(failureOf(kind), "failure modes", "{crash: {mtbf: 2y, repair: 10m}}"),
+    kind,
+  );
 }

@@ -4,21 +4,21 @@
  */
 
 import { FIELD_DATA } from "../../catalog/field-data/index.ts";
-import { NO_START } from "../../catalog/recovery-tails.ts";
+import { NO_START_MODE_NAME } from "../../catalog/recovery-tails.ts";
 import { type DefaultTree, isSourcedDefault } from "../../catalog/sourced-default.ts";
-import { expectedOneOfText, suggestion } from "../../text/nearest.ts";
+import { expectedOneOfText, spellingSuggestionText } from "../../text/nearest.ts";
 import { isMap, mapValues } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { schemaOrUncertain } from "./quantities.ts";
 import { parseMultiplier, scaleRate } from "./rate-multiplier.ts";
-import { describeValue, type Type } from "./type.ts";
+import { describeValue, type SchemaType } from "./type.ts";
 
 /**
  * Extends `base`, the schema type of a map of failure modes, to accept the name of a published failure data
  * set and a rate multiplier such as `3x`. `kind` is what fails: "host", "instance", "service", "change" or a
  * kind of domain.
  */
-export function withFieldData<T>(base: Type<T>, kind: string): Type<T> {
+export function withFieldData<T>(base: SchemaType<T>, kind: string): SchemaType<T> {
   const data = namesFor(kind);
   const from = {
     anyOf: [
@@ -84,8 +84,9 @@ function failuresFrom(node: ConfigNode, source: unknown, kind: string): ConfigNo
   // Choose the default failure modes to keep alongside the data set. Domains and services keep only their
   // failed-start mode, which data sets do not cover. Instances keep all their other modes, and hosts keep
   // none.
-  const { [NO_START]: noStart, ...others } = (node.defaults ?? {}) as DefaultTree;
-  const kept = kind === "instance" ? others : { ...(kind !== "host" && noStart && { [NO_START]: noStart }) };
+  const { [NO_START_MODE_NAME]: noStart, ...others } = (node.defaults ?? {}) as DefaultTree;
+  const kept =
+    kind === "instance" ? others : { ...(kind !== "host" && noStart && { [NO_START_MODE_NAME]: noStart }) };
   const from = isDefault
     ? node
     : node.withDefaults(name === "none" ? {} : { ...kept, ...fieldData(name, kind) }, "field data");
@@ -108,7 +109,7 @@ function fieldData(name: unknown, kind: string): DefaultTree {
   const data = FIELD_DATA.find((known) => known.name === name);
   if (data === undefined)
     throw new InvalidValueError(
-      `there is no field data set ${describeValue(name)}; ${suggestion(name, names)}`,
+      `there is no field data set ${describeValue(name)}; ${spellingSuggestionText(name, names)}`,
     );
   if (Object.hasOwn(data.kinds, kind)) return withName(data.kinds[kind], data.name);
   const known = Object.keys(data.kinds).join(", ");

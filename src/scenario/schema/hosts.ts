@@ -8,14 +8,14 @@ import {
 } from "../../catalog/sourced-default.ts";
 import { isMap } from "../paths.ts";
 import { ConfigNode, InvalidValueError, ReadContext } from "./config-node.ts";
-import { age, failuresOf } from "./failures.ts";
-import { map, named } from "./maps.ts";
+import { age, failureModesTypeFor } from "./failures.ts";
+import { map, mapOfNamedEntries } from "./maps.ts";
 import { money } from "./money.ts";
 import { checkPerExcludesIn, places } from "./places.ts";
-import { bandwidth, capacity, positiveDuration, quantity, size } from "./quantities.ts";
+import { bandwidth, positiveDuration, quantity, resourceReservation, size } from "./quantities.ts";
 import { name, references } from "./reference.ts";
-import { time } from "./time.ts";
-import { count, either, number, optional, setting, type Type, type ValueOf } from "./type.ts";
+import { durationDistribution } from "./time.ts";
+import { count, either, number, optional, type SchemaType, setting, type ValueOf } from "./type.ts";
 
 const hostKeys = {
   count: optional(count(1, 1_000_000), "number of identical hosts, named esx-01, esx-02, ..."),
@@ -27,7 +27,7 @@ const hostKeys = {
     "hardware threads per core, which limit the vCPUs of one VM, and count in the vCPU ratio of a sizing or translation: `threadsPerCore: 2`; by default 1",
   ),
   memory: optional(quantity("size", { isPositive: true }), "memory per host"),
-  reserved: optional(capacity, "CPU and memory reserved for the platform (system overhead)"),
+  reserved: optional(resourceReservation, "CPU and memory reserved for the platform (system overhead)"),
   disk: optional(
     size,
     "raw disk capacity for the distributed datastore or local disks; a host with `disk: 0B` holds no data",
@@ -35,7 +35,7 @@ const hostKeys = {
   network: setting(bandwidth, "network bandwidth for live migration and storage rebuilds"),
   in: optional(places, "location: the enclosing domains"),
   needs: optional(references, "dependencies, in addition to those of the location"),
-  start: optional(time, "boot time after power returns or a reset"),
+  start: optional(durationDistribution, "boot time after power returns or a reset"),
   joins: optional(positiveDuration, "time at which the hosts join the cluster; by default the start"),
   age,
   instances: optional(
@@ -49,7 +49,7 @@ const hostKeys = {
     "CPU generation; a host runs instances of the same or an older generation",
     sourced(1, "all hosts have the same CPU generation"),
   ),
-  failures: setting(failuresOf("host"), "failure modes of each host"),
+  failures: setting(failureModesTypeFor("host"), "failure modes of each host"),
   cost: optional(money(), "cost per host"),
 };
 
@@ -60,14 +60,14 @@ const amount = number(0, 1e18);
 const nodeSettings = map({
   ...hostKeys,
   resources: optional(
-    named(
-      either(amount, named(amount, "nodes"), (written) => !isMap(written)),
+    mapOfNamedEntries(
+      either(amount, mapOfNamedEntries(amount, "nodes"), (written) => !isMap(written)),
       "resources",
     ),
     "counted resources of each node: `resources: {gpu: 2}`, or `resources: {gpu: {node-01: 2}}`",
   ),
   labels: optional(
-    named(places, "labels"),
+    mapOfNamedEntries(places, "labels"),
     "node labels for use as topology keys: `labels: {zone: a}`, or `labels: {zone: {a: node-01, b: node-02}}`",
   ),
 });
@@ -84,8 +84,8 @@ const NESTED: DefaultTree = {
 };
 
 /** Returns the type of a host group. If `areNodes`, the hosts are Kubernetes nodes and can have labels. */
-export function hostGroupType(defaults: DefaultTree, areNodes = false): Type<HostGroupSpec> {
-  const settings: Type<HostGroupSpec> = areNodes ? nodeSettings : hostSettings;
+export function hostGroupType(defaults: DefaultTree, areNodes = false): SchemaType<HostGroupSpec> {
+  const settings: SchemaType<HostGroupSpec> = areNodes ? nodeSettings : hostSettings;
   const { cpu: _cpu, memory: _memory, start: _start, ...others } = defaults;
   const nested = { ...others, ...NESTED };
   return {
@@ -116,10 +116,16 @@ function withRebootTime(defaults: DefaultTree, node: ConfigNode): DefaultTree {
   const { crash } = (defaults.failures ?? {}) as DefaultTree;
   // An invalid boot time (scenario key `start`) is ignored here, so that the error is reported only once, at
   // that key.
-  if (start.written === undefined || crash === undefined || !start.accepts(time, start.written))
+  if (
+    start.written === undefined ||
+    crash === undefined ||
+    !start.accepts(durationDistribution, start.written)
+  )
     return defaults;
   const timeOf = (startNode: ConfigNode): string =>
-    JSON.stringify(new ConfigNode(new ReadContext(true), startNode.path, startNode.value).read(time));
+    JSON.stringify(
+      new ConfigNode(new ReadContext(true), startNode.path, startNode.value).read(durationDistribution),
+    );
   if (timeOf(start) === timeOf(node.withValue({}).withDefaults(defaults).at("start"))) return defaults;
   const repair = sourced(start.written as DefaultValue, "a reboot takes the host's `start` time");
   return mergeDefaults(defaults, { failures: { crash: { repair } } });

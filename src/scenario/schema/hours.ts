@@ -5,7 +5,7 @@
 import { type Hours, WEEK } from "../../model/hours.ts";
 import { DAY, HOUR } from "../../text/units.ts";
 import { InvalidValueError } from "./config-node.ts";
-import { describeValue, list, type Type, value } from "./type.ts";
+import { describeValue, list, type SchemaType, value } from "./type.ts";
 
 const DAYS = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
 const EXAMPLES = ["Mon..Fri 08:00..18:00", "Sat..Sun", "22:00..04:00"];
@@ -19,7 +19,7 @@ const spans = list(
  * The schema type of one or more weekly time windows. It returns them sorted and merged, in seconds since
  * Monday 00:00.
  */
-export const hours: Type<Hours> = { ...spans, read: (node) => merged(spans.read(node)?.flat() ?? []) };
+export const hours: SchemaType<Hours> = { ...spans, read: (node) => merged(spans.read(node)?.flat() ?? []) };
 
 function parseSpans(written: unknown): Hours {
   const text = String(written)

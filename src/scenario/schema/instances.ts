@@ -2,20 +2,20 @@
  * The schema of instance groups, each a named set of identical instances with their size and placement rules.
  */
 
-import type { Choices, Platform } from "../../catalog/platforms/platform.ts";
+import type { Platform, PlatformMethods } from "../../catalog/platforms/platform.ts";
 import { assumed, type DefaultTree, mergeDefaults, sourced } from "../../catalog/sourced-default.ts";
 import type { DemandProfile } from "../../model/instances.ts";
 import { HOUR } from "../../text/units.ts";
 import { isMap } from "../paths.ts";
-import { choiceOf } from "./choices.ts";
+import { choiceTypeFor } from "./choices.ts";
 import { InvalidValueError } from "./config-node.ts";
-import { failuresOf } from "./failures.ts";
+import { failureModesTypeFor } from "./failures.ts";
 import { map } from "./maps.ts";
 import { activeMemory } from "./overload.ts";
 import { instancePlaces } from "./places.ts";
-import { bandwidth, capacity, parseQuantity, percentage, quantity, size } from "./quantities.ts";
+import { bandwidth, parseQuantity, percentage, quantity, resourceReservation, size } from "./quantities.ts";
 import { storageTypeFor } from "./storage.ts";
-import { time } from "./time.ts";
+import { durationDistribution } from "./time.ts";
 import {
   count,
   either,
@@ -23,8 +23,8 @@ import {
   number,
   optional,
   required,
+  type SchemaType,
   setting,
-  type Type,
   text,
   type ValueOf,
   value,
@@ -47,7 +47,7 @@ const NOISE = 0.2;
  * The type of `demand`, the utilization of an instance's vCPUs: `20%..40%` from night to day, or a constant
  * `30%`.
  */
-export const demand: Type<DemandProfile> = value(
+export const demand: SchemaType<DemandProfile> = value(
   "a CPU utilization: 20%..40% from night to day, or a constant 30%",
   { type: "string", examples: ["20%..40%", "30%"] },
   profileOf,
@@ -72,7 +72,7 @@ function profileOf(written: unknown): DemandProfile {
   return { mean, daily, peak: PEAK, noise: night === day ? 0 : NOISE, correlation: CORRELATION };
 }
 
-const place: Type<string> = value(
+const place: SchemaType<string> = value(
   "a failure domain: host, rack, room",
   { type: "string", examples: ["host", "rack", "room"] },
   (written) => {
@@ -97,7 +97,7 @@ const spread = either(
 );
 
 /** The values of the scenario key `eviction`, which can be set on a cluster or on an instance group. */
-export const EVICTIONS = ["migrate", "migrate-if-possible", "restart"] as const;
+export const EVICTION_MODES = ["migrate", "migrate-if-possible", "restart"] as const;
 
 const isShare = (written: unknown): boolean => isMap(written) || String(written).includes("%");
 const shareOrSize = either(percentage, size, isShare);
@@ -106,7 +106,7 @@ const shareOrSize = either(percentage, size, isShare);
  * The schema type of a working set, which is written as a size or as a percentage of the instance's memory.
  * The parsed value is in bytes, or is a fraction if `isShare` is true.
  */
-const workingSet: Type<{ readonly isShare: boolean; readonly value: number }> = {
+const workingSet: SchemaType<{ readonly isShare: boolean; readonly value: number }> = {
   ...shareOrSize,
   read: (node) => ({ isShare: isShare(node.value), value: shareOrSize.read(node) }),
 };
@@ -120,7 +120,7 @@ const settingsOn = (platform: Platform) =>
     ),
     cpu: setting(number(0.001, 100_000), "vCPUs per instance"),
     memory: setting(size, "memory per instance"),
-    reserved: optional(capacity, "CPU and memory reservation per instance"),
+    reserved: optional(resourceReservation, "CPU and memory reservation per instance"),
     in: optional(
       instancePlaces,
       "VM-host affinity: the permitted hosts or domains; with counts, the initial placement: `in: {esx-01: 2, esx-02: 1}`",
@@ -144,12 +144,12 @@ const settingsOn = (platform: Platform) =>
       word("PreemptLowerPriority", "Never"),
       "on KubeVirt, a VM with `preemptionPolicy: Never` waits for room, whatever its priority",
     ),
-    start: setting(time, "startup time from power-on until ready"),
-    failures: setting(failuresOf("instance"), "failure modes of the guest OS or application"),
+    start: setting(durationDistribution, "startup time from power-on until ready"),
+    failures: setting(failureModesTypeFor("instance"), "failure modes of the guest OS or application"),
     disk: setting(
       size,
       "volume size",
-      sourced(`${ASSUMED_DISK / 1e9}GB`, "system disk of a Kubernetes node"),
+      sourced(`${ASSUMED_DISK_BYTES / 1e9}GB`, "system disk of a Kubernetes node"),
     ),
     dirtyRate: setting(
       bandwidth,
@@ -171,15 +171,15 @@ const settingsOn = (platform: Platform) =>
     ),
     storage: optional(storageTypeFor(platform.storage), "overrides the cluster's `storage`"),
     recovery: optional(
-      choiceOf(manualChoices(platform)),
+      choiceTypeFor(manualChoices(platform)),
       "excludes the group from platform HA: `none` waits for the host, `people` restarts manually",
     ),
     runStrategy: optional(
       word("Always", "RerunOnFailure", "Manual", "Once"),
       "KubeVirt's run strategy: with `runStrategy: RerunOnFailure`, responders must start a VM that a drain has shut down; with `Manual` or `Once`, after a failure too",
     ),
-    diskTimeout: optional(time, "overrides the cluster's `diskTimeout`"),
-    eviction: optional(word(...EVICTIONS), "overrides the cluster's `eviction`"),
+    diskTimeout: optional(durationDistribution, "overrides the cluster's `diskTimeout`"),
+    eviction: optional(word(...EVICTION_MODES), "overrides the cluster's `eviction`"),
     migration: optional(word("none"), "`none` disables live migration"),
     demand: optional(demand, "overrides the cluster's `demand`"),
     activeMemory: optional(activeMemory, "overrides the cluster's `activeMemory`"),
@@ -208,15 +208,18 @@ export type InstanceGroupSpec = ValueOf<ReturnType<typeof settingsOn>>;
  * other options are high-availability products. Those fence a whole host, which affects every group on it, so
  * only the cluster can select one.
  */
-function manualChoices({ recovery: { none, people }, manualGroupRecovery = people }: Platform): Choices {
+function manualChoices({
+  recovery: { none, people },
+  manualGroupRecovery = people,
+}: Platform): PlatformMethods {
   return { none, ...(people && { people: manualGroupRecovery }) };
 }
 
 /** The assumed size, in bytes, of a volume whose size is not given. */
-export const ASSUMED_DISK = 100e9;
+export const ASSUMED_DISK_BYTES = 100e9;
 
 /** Returns the schema type of an instance group on `platform`, with that platform's defaults. */
-export function instanceGroupTypeFor(platform: Platform): Type<InstanceGroupSpec> {
+export function instanceGroupTypeFor(platform: Platform): SchemaType<InstanceGroupSpec> {
   const settings = settingsOn(platform);
   return {
     ...settings,

@@ -4,11 +4,17 @@
  */
 import { parse } from "yaml";
 import { isSourcedDefault } from "../../catalog/sourced-default.ts";
-import { expectedOneOfText, nearest } from "../../text/nearest.ts";
+import { expectedOneOfText, mostSimilarName } from "../../text/nearest.ts";
 import { isMap, pathText, type RawMap, valueAt } from "../paths.ts";
 import type { ConfigNode } from "./config-node.ts";
-import { KINDS, kindOfName } from "./kinds.ts";
-import { type JsonSchema, type Settings, shortText, type Type, toFlowYaml } from "./type.ts";
+import { DOMAIN_KINDS, kindOfName } from "./kinds.ts";
+import {
+  formatValueForDisplay,
+  type JsonSchema,
+  type SchemaType,
+  type Settings,
+  toFlowYaml,
+} from "./type.ts";
 
 /** The wrong keys that users commonly try, in camelCase, listed under the correct key. */
 export const KEY_SYNONYMS: Readonly<Record<string, readonly string[]>> = {
@@ -57,7 +63,7 @@ export const KEY_SYNONYMS: Readonly<Record<string, readonly string[]>> = {
  * Hints for unknown keys that renaming would not fix. Each entry pairs a line of valid YAML with the mistaken
  * keys that it is shown for. For example, a user who writes `masters` is shown `hosts: {controller: 3}`.
  */
-export const EXAMPLE_LINES: Readonly<Record<string, readonly string[]>> = {
+export const EXAMPLE_LINE_HINTS: Readonly<Record<string, readonly string[]>> = {
   "in: {a07: [esx01, esx02], a08: esx03..esx08}": ["names"],
   "failures: {part: {afr: 2%, repair: 1d}}": ["disks"],
   "failures: {bug: {chance: 1%, after: 5m..1h, noticed: 1h, repair: 1h}}": ["bad"],
@@ -110,8 +116,8 @@ export function suggestKey(node: ConfigNode, key: string, settings: Settings): s
   }
   const choice = asChoice(node, key, settings);
   if (choice !== undefined) return choice;
-  const line = Object.keys(EXAMPLE_LINES).find(
-    (example) => EXAMPLE_LINES[example].includes(camelCase(key)) && isValidLine(node, settings, example),
+  const line = Object.keys(EXAMPLE_LINE_HINTS).find(
+    (example) => EXAMPLE_LINE_HINTS[example].includes(camelCase(key)) && isValidLine(node, settings, example),
   );
   if (line !== undefined) return `write \`${line.replace("to: prod", `to: ${firstClusterName(node)}`)}\``;
   if (settings.stacked !== undefined && ETCD_KEYS.includes(camelCase(key))) return ETCD_NOTE;
@@ -135,10 +141,10 @@ export function firstClusterName({ root: { clusters } }: ConfigNode): string {
  * not set yet and accepts the user's value.
  */
 function asTypo(node: ConfigNode, key: string, settings: Settings): string | undefined {
-  const similar = Object.keys(settings).filter((word) => nearest(key, [word]) !== undefined);
+  const similar = Object.keys(settings).filter((word) => mostSimilarName(key, [word]) !== undefined);
   const unset = similar.filter((word) => node.at(word).written === undefined);
   const valid = unset.filter((word) => node.at(word).accepts(settings[word].type, node.at(key).written));
-  const word = nearest(key, valid) ?? nearest(key, similar);
+  const word = mostSimilarName(key, valid) ?? mostSimilarName(key, similar);
   if (word === undefined) return undefined;
   const question = `did you mean ${JSON.stringify(word)}?`;
   if (valid.includes(word)) return question;
@@ -250,7 +256,7 @@ function asPlace(node: ConfigNode, key: string, settings: Settings): string | un
   // the ride-through time (`lasts`).
   const isItself = settings.lasts !== undefined && kindOfName(String(node.path.at(-1))) === kind;
   if (isItself && node.accepts(settings.lasts.type, written)) return `write \`lasts: ${written}\``;
-  const isPlace = KINDS[kind].isPlace === true;
+  const isPlace = DOMAIN_KINDS[kind].isPlace === true;
   // In a failure domain's entry, a count such as `racks: 4` says what the domain contains, not where it is.
   // There, suggest the location key `in` only if the value is a name.
   if (isPlace && settings.in !== undefined && (node.path[0] !== "domains" || isName(written))) {
@@ -291,7 +297,7 @@ const LINE_MAX = 250;
  * Returns a valid value of `type` to suggest: `written` itself, `written` with its keys corrected, or else an
  * example.
  */
-function suggestValue(node: ConfigNode, type: Type<unknown>, written: unknown): string | undefined {
+function suggestValue(node: ConfigNode, type: SchemaType<unknown>, written: unknown): string | undefined {
   // Do not suggest an example value for a name or location, because the example name would not exist in this
   // scenario.
   const example = type.isName ? undefined : exampleOf(type);
@@ -305,7 +311,11 @@ function suggestValue(node: ConfigNode, type: Type<unknown>, written: unknown): 
  * Wraps the user's value `written` in a map with one entry, so that `5` becomes `{esx: 5}`. If the map has
  * exactly one default entry, its name is used. Otherwise the name comes from the schema's example.
  */
-function underName({ defaults, path, root }: ConfigNode, type: Type<unknown>, written: unknown): RawMap {
+function underName(
+  { defaults, path, root }: ConfigNode,
+  type: SchemaType<unknown>,
+  written: unknown,
+): RawMap {
   const [typical = "NAME"] = Object.keys(parse(type.example ?? "{}"));
   // An instance group cannot have the name of a host group in the same cluster.
   const isTaken =
@@ -319,7 +329,7 @@ function underName({ defaults, path, root }: ConfigNode, type: Type<unknown>, wr
  * Returns `written` with synonyms replaced by the correct keys and a missing entry name added. For example,
  * `{every: 2y, for: 1h}` becomes `{mtbf: 2y, repair: 1h}`.
  */
-export function withCorrectKeys(node: ConfigNode, type: Type<unknown>, written: unknown): unknown {
+export function withCorrectKeys(node: ConfigNode, type: SchemaType<unknown>, written: unknown): unknown {
   const { settings, each } = type;
   if (!isMap(written)) return each === undefined ? written : underName(node, type, written);
   if (each !== undefined && settings === undefined) {
@@ -337,9 +347,9 @@ export function withCorrectKeys(node: ConfigNode, type: Type<unknown>, written: 
 }
 
 /** Returns an example value of a type as text, or undefined if it has no typical value. */
-export function exampleOf({ example, schema }: Type<unknown>): string | undefined {
+export function exampleOf({ example, schema }: SchemaType<unknown>): string | undefined {
   const typical = example ?? exampleIn(schema);
-  return typical === undefined ? undefined : shortText(typical);
+  return typical === undefined ? undefined : formatValueForDisplay(typical);
 }
 
 function exampleIn({ $ref, examples, enum: words, anyOf, type, minimum = 1 }: JsonSchema): unknown {
@@ -355,7 +365,7 @@ function exampleIn({ $ref, examples, enum: words, anyOf, type, minimum = 1 }: Js
  * Returns a suggestion for a user who wrote a single value where a map is expected: a map with the keys that
  * accept that value.
  */
-export function suggestMap(node: ConfigNode, type: Type<unknown>): string | undefined {
+export function suggestMap(node: ConfigNode, type: SchemaType<unknown>): string | undefined {
   const { settings = {}, besides = {} } = type;
   const takes = (written: unknown) => (key: string) => node.accepts(type, { ...besides, [key]: written });
   // Ignore keys that accept any text, because they would match every value and so do not show which key the

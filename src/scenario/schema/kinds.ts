@@ -14,7 +14,7 @@ import type { Effect } from "../../model/effects.ts";
 import { SITE_LINK } from "../../model/sites.ts";
 
 /** The effect and the default values of one kind of failure domain, such as a rack or a switch. */
-export interface Kind {
+export interface DomainKind {
   readonly effect: Effect;
   /**
    * True if this kind of failure domain is a physical location, such as a rack. Hosts inherit the
@@ -48,7 +48,7 @@ export interface Kind {
  * ride-through time that was used up. A power loss is assumed to drain a battery, whereas network and storage
  * timeouts reset immediately.
  */
-export function defaultRechargeFactor({ effect, recharge }: Kind): SourcedDefault {
+export function defaultRechargeFactor({ effect, recharge }: DomainKind): SourcedDefault {
   if (recharge !== undefined) return recharge;
   if (effect !== "down")
     return sourced(0, "not a battery: the full ride-through time applies to every outage");
@@ -110,7 +110,7 @@ function device(afr: string): DefaultTree {
  * The defaults for a device that comes in redundant pairs in a host or storage array, such as a power supply
  * or controller.
  */
-const REDUNDANT_PART: Kind = {
+const REDUNDANT_PART: DomainKind = {
   effect: "down",
   failures: {
     outage: {
@@ -120,7 +120,7 @@ const REDUNDANT_PART: Kind = {
   },
 };
 
-export const KINDS: Readonly<Record<string, Kind>> = {
+export const DOMAIN_KINDS: Readonly<Record<string, DomainKind>> = {
   site: { effect: "down", isPlace: true, failures: SITE_OUTAGES },
   zone: { effect: "down", isPlace: true, failures: SITE_OUTAGES },
   room: { effect: "down", isPlace: true, failures: SITE_OUTAGES },
@@ -290,7 +290,7 @@ export function kindOfName(name: string): string | undefined {
   const singular = words.map((word) => kindFor(word) ?? word.replace(/s$/, ""));
   const among = (kinds: readonly string[]) => kindInName(singular.join("-"), kinds);
   // The kind `backup` is tried last, so that a domain named `feed-backup` is classified as a power feed.
-  return among(Object.keys(KINDS).filter((kind) => kind !== "backup")) ?? among(["backup"]);
+  return among(Object.keys(DOMAIN_KINDS).filter((kind) => kind !== "backup")) ?? among(["backup"]);
 }
 
 /**

@@ -5,7 +5,7 @@
  */
 
 import { STACKED_ETCD } from "../../catalog/platforms/etcd.ts";
-import { PLATFORMS } from "../../catalog/platforms/index.ts";
+import { MACHINE_PLATFORMS } from "../../catalog/platforms/index.ts";
 import { type DefaultTree, mergeDefaults, sourced } from "../../catalog/sourced-default.ts";
 import { isMap, mapValues, type RawMap, valueAt } from "../paths.ts";
 
@@ -30,7 +30,7 @@ export function managementDefaults({ clusters, services }: RawMap): DefaultTree 
   for (const [cluster, written] of Object.entries(isMap(clusters) ? clusters : {})) {
     if (!isMap(written)) continue;
     const name = isMap(written.platform) ? Object.keys(written.platform)[0] : written.platform;
-    const platform = PLATFORMS.find((known) => known.name === name);
+    const platform = MACHINE_PLATFORMS.find((known) => known.name === name);
     const own = written.management;
     if (typeof own === "string" && hasEtcd(valueAt(services, [own, "quorum"])))
       kubernetesApis[own] = STACKED_ETCD;

@@ -6,11 +6,11 @@ import { type ConfigNode, InvalidValueError, missingSpaceMessage } from "./confi
 import { firstClusterName, suggestKey, suggestMap, withCorrectKeys } from "./key-suggestions.ts";
 import {
   describeValue,
+  formatValueForDisplay,
   type JsonSchema,
   nameProblem,
+  type SchemaType,
   type Settings,
-  shortText,
-  type Type,
   toFlowYaml,
   type Values,
 } from "./type.ts";
@@ -19,9 +19,12 @@ import {
  * Returns the schema type of a map that allows only the keys in `settings`. `besides` holds example values
  * for other keys, which are added to a suggested fix to make it valid.
  */
-export function map<S extends Settings>(settings: S, besides?: Type<unknown>["besides"]): Type<Values<S>> {
+export function map<S extends Settings>(
+  settings: S,
+  besides?: SchemaType<unknown>["besides"],
+): SchemaType<Values<S>> {
   const words = `a map with the keys ${Object.keys(settings).join(", ")}`;
-  const type: Type<Values<S>> = {
+  const type: SchemaType<Values<S>> = {
     words,
     schema: mapSchema(settings),
     settings,
@@ -65,7 +68,7 @@ function spellingOf(node: ConfigNode, key: string, formerly: string | undefined)
  * Throws an InvalidValueError if `node` holds a single value instead of a map, and one of the keys of `type`
  * accepts that value. The message suggests the map to write.
  */
-export function rejectSingleValue(node: ConfigNode, type: Type<unknown>): void {
+export function rejectSingleValue(node: ConfigNode, type: SchemaType<unknown>): void {
   const isSingle = node.written !== undefined && !isMap(node.written);
   const advice = isSingle && node.wantsSuggestion ? suggestMap(node, type) : undefined;
   if (advice !== undefined) throw new InvalidValueError(advice);
@@ -74,7 +77,7 @@ export function rejectSingleValue(node: ConfigNode, type: Type<unknown>): void {
 /**
  * Extends a map type that has a `count` key to accept a bare number too: `rack: 5` means `rack: {count: 5}`.
  */
-export function withCountShorthand<T>(type: Type<T>): Type<T> {
+export function withCountShorthand<T>(type: SchemaType<T>): SchemaType<T> {
   return {
     ...type,
     schema: { ...type.schema, type: ["object", "integer"] },
@@ -96,7 +99,8 @@ function mapSchema(settings: Settings): JsonSchema {
   const needed = Object.entries(settings).flatMap(([key, { isRequired }]) => (isRequired ? [key] : []));
   const properties: Record<string, JsonSchema> = mapValues(settings, ({ type, meaning, otherwise }) => ({
     ...type.schema,
-    description: otherwise === undefined ? meaning : `${meaning} (default: ${shortText(otherwise.value)})`,
+    description:
+      otherwise === undefined ? meaning : `${meaning} (default: ${formatValueForDisplay(otherwise.value)})`,
   }));
   for (const [key, { type, formerly }] of Object.entries(settings))
     if (formerly)
@@ -114,10 +118,14 @@ function mapSchema(settings: Settings): JsonSchema {
  * even if it is a default. Setting the whole map to `none` removes all entries. Messages call the entries by
  * the plural `noun` and show `example`, a whole map in YAML.
  */
-export function named<T>(type: Type<T>, noun?: string, example?: string): Type<Readonly<Record<string, T>>> {
+export function mapOfNamedEntries<T>(
+  type: SchemaType<T>,
+  noun?: string,
+  example?: string,
+): SchemaType<Readonly<Record<string, T>>> {
   const contents = noun === undefined ? "named entries" : `${noun} by name`;
   const words = `a map of ${contents}${example === undefined ? "" : `, such as ${example}`}`;
-  const namedType: Type<Readonly<Record<string, T>>> = {
+  const namedType: SchemaType<Readonly<Record<string, T>>> = {
     words,
     schema: { type: "object", additionalProperties: type.schema },
     each: type,
@@ -145,7 +153,7 @@ export function named<T>(type: Type<T>, noun?: string, example?: string): Type<R
  * Throws an InvalidValueError if an entry's name is missing, as in `5` or `{count: 5}` instead of `{esx:
  * {count: 5}}`.
  */
-function checkNames(node: ConfigNode, type: Type<unknown>): void {
+function checkNames(node: ConfigNode, type: SchemaType<unknown>): void {
   const { written, isDryRun } = node;
   const named = isDryRun || written === undefined ? undefined : withCorrectKeys(node, type, written);
   if (named !== undefined && !node.accepts(type, written) && node.accepts(type, named))
@@ -158,7 +166,7 @@ function checkNames(node: ConfigNode, type: Type<unknown>): void {
  * Returns whether an entry is a name without a value, such as `room-a:`, which stands for an entry with all
  * defaults.
  */
-function isBare({ written, path }: ConfigNode, { settings }: Type<unknown>): boolean {
+function isBare({ written, path }: ConfigNode, { settings }: SchemaType<unknown>): boolean {
   return written === null && settings !== undefined && missingSpaceMessage(path) === undefined;
 }
 

@@ -5,7 +5,7 @@
 import { abbreviateTimeUnits } from "../../text/units.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { parseQuantity } from "./quantities.ts";
-import { describeValue, type Type, value } from "./type.ts";
+import { describeValue, type SchemaType, value } from "./type.ts";
 
 export interface Money {
   readonly currency: string;
@@ -40,7 +40,7 @@ const EXAMPLES: Readonly<Record<MoneyKind, readonly string[]>> = {
 };
 
 /** Returns the type of an amount of money. */
-export function money(kind: MoneyKind = "any"): Type<Money> {
+export function money(kind: MoneyKind = "any"): SchemaType<Money> {
   const words = `an amount of money: ${EXAMPLES[kind].join(", ")}`;
   const schema = { type: "string", pattern: pattern(kind), examples: EXAMPLES[kind] };
   return {

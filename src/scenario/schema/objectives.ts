@@ -12,7 +12,7 @@ import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { hours } from "./hours.ts";
 import { map } from "./maps.ts";
 import { parseQuantity, quantity } from "./quantities.ts";
-import { either, flag, list, optional, type Type, type ValueOf, value, word } from "./type.ts";
+import { either, flag, list, optional, type SchemaType, type ValueOf, value, word } from "./type.ts";
 
 /** One item of the key `objective`. It limits downtime, degraded time, recovery time or data loss. */
 export interface ObjectiveSpec {
@@ -32,7 +32,7 @@ const chosenDuration = quantity("duration", { isPositive: true, isChosen: true }
 
 const QUARTER = "^(1 ?)?quarter$";
 
-const windowLength: Type<number> = value(
+const windowLength: SchemaType<number> = value(
   "a duration: 7d, 28d, 30d, month, quarter",
   {
     type: "string",
@@ -71,7 +71,7 @@ const objectiveMap = map({
 
 type ObjectiveKeys = ValueOf<typeof objectiveMap>;
 
-const singleObjective: Type<ObjectiveSpec> = {
+const singleObjective: SchemaType<ObjectiveSpec> = {
   ...objectiveMap,
   read: (node) => {
     const keys = objectiveMap.read(node);
@@ -149,14 +149,14 @@ export function hasOwnBudget(slo: BudgetObjective): boolean {
   return slo.window !== undefined || slo.hours !== undefined || slo.excludesMaintenance === true;
 }
 
-const longRunObjective: Type<ObjectiveSpec> = {
+const longRunObjective: SchemaType<ObjectiveSpec> = {
   ...share,
   read: (node) => ({ downtime: { availability: share.read(node) } }),
 };
 
 const objectiveList = list(either(singleObjective, longRunObjective, isMap));
 
-export const objectives: Type<readonly ObjectiveSpec[]> = {
+export const objectives: SchemaType<readonly ObjectiveSpec[]> = {
   ...objectiveList,
   words:
     "an SLO: 99.95%, {availability: 99.9%, window: 30d}, {availability: 99.9%, longest: 1h, years: 95%}, {rto: 1h, rpo: 5m}, or a list of these",

@@ -3,14 +3,14 @@ import { assumed, type SourcedDefault } from "../../catalog/sourced-default.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { map } from "./maps.ts";
 import { percentage, quantity } from "./quantities.ts";
-import { time } from "./time.ts";
-import { setting, type Type, type ValueOf, word } from "./type.ts";
+import { durationDistribution } from "./time.ts";
+import { type SchemaType, setting, type ValueOf, word } from "./type.ts";
 
 /** The schema type of `activeMemory`, the fraction of a guest's memory that is in active use. */
-export const activeMemory: Type<number> = quantity("percentage", { isPositive: true, most: 1 });
+export const activeMemory: SchemaType<number> = quantity("percentage", { isPositive: true, most: 1 });
 
 /** The default value of `activeMemory`, the fraction of a guest's memory that is in active use. */
-export const ACTIVE_MEMORY: SourcedDefault = assumed(
+export const DEFAULT_ACTIVE_MEMORY: SourcedDefault = assumed(
   "60%",
   "a guest's free memory and cold file cache can be reclaimed without harm; no published figure found",
 );
@@ -27,7 +27,7 @@ const limits = map({
     assumed("50%", "at less than half of the required speed, queues grow and requests time out"),
   ),
   response: setting(
-    time,
+    durationDistribution,
     "time until operators even out an overloaded cluster by hand; may be `never`",
     assumed("1h..8h", "operators act on a capacity alarm within a working day"),
   ),
@@ -40,7 +40,7 @@ const limits = map({
 
 const none = word("none");
 
-export const overload: Type<ValueOf<typeof limits> | "none"> = {
+export const overload: SchemaType<ValueOf<typeof limits> | "none"> = {
   ...limits,
   words: `${limits.words}; or none`,
   schema: { anyOf: [limits.schema, none.schema] },

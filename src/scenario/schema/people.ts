@@ -5,7 +5,7 @@ import type { ConfigNode } from "./config-node.ts";
 import { hours } from "./hours.ts";
 import { map } from "./maps.ts";
 import { money } from "./money.ts";
-import { time } from "./time.ts";
+import { durationDistribution } from "./time.ts";
 import { count, either, number, optional, setting, text } from "./type.ts";
 
 /** Returns whether `written` is a map with any of `keys`, as opposed to a duration or a distribution. */
@@ -14,9 +14,9 @@ function hasAnyKey(written: unknown, ...keys: string[]): written is RawMap {
 }
 
 const reported = either(
-  time,
+  durationDistribution,
   map({
-    after: optional(time, "time until a user reports the outage, counting only `hours`"),
+    after: optional(durationDistribution, "time until a user reports the outage, counting only `hours`"),
     hours: optional(hours, "hours in which there are users; by default always"),
   }),
   (written) => !hasAnyKey(written, "after", "hours"),
@@ -31,10 +31,13 @@ export const people = map({
   ),
   hours: optional(hours, "working hours, such as `hours: Mon..Fri 08:00..18:00`; by default always"),
   response: optional(
-    time,
+    durationDistribution,
     "time from an alert until a responder starts work (MTTA); by default repair times include it, and manual restarts use the platform's assumed delay",
   ),
-  onCall: optional(time, "on-call response time outside `hours`; by default work waits for working hours"),
+  onCall: optional(
+    durationDistribution,
+    "on-call response time outside `hours`; by default work waits for working hours",
+  ),
   alarms: optional(
     text,
     "alerting service; while it is down, the team learns of failures from users; `none` means no monitoring",
@@ -51,9 +54,9 @@ export const people = map({
  * and optionally the batch size.
  */
 export const reset = either(
-  time,
+  durationDistribution,
   map({
-    takes: optional(time, "time for one responder to reset or start one batch"),
+    takes: optional(durationDistribution, "time for one responder to reset or start one batch"),
     atOnce: optional(count(), "maximum number of guests in a batch"),
   }),
   (written) => !hasAnyKey(written, "takes", "atOnce"),

@@ -4,24 +4,24 @@
  */
 import { isMap } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
-import { expandNameRange, type Name, name, names } from "./reference.ts";
-import { describeValue, either, list, shortText, type Type } from "./type.ts";
+import { expandNameRange, type NameAtPath, name, names } from "./reference.ts";
+import { describeValue, either, formatValueForDisplay, list, type SchemaType } from "./type.ts";
 
-export interface Places {
+export interface LocationSpec {
   /**
    * The groups of failure domains to spread these hosts or domains over evenly. For example, `in: [row,
    * feed]` assigns each host to one row and one feed.
    */
-  readonly distributed: readonly Name[];
+  readonly distributed: readonly NameAtPath[];
   /** The hosts or domains that are explicitly assigned to each location, as a count or as a list of names. */
-  readonly explicit?: readonly { readonly place: Name; readonly members: number | readonly string[] }[];
+  readonly explicit?: readonly { readonly place: NameAtPath; readonly members: number | readonly string[] }[];
 }
 
 /**
  * The type of the scenario key `in`, which gives the location of hosts and failure domains: `rack`, `[row,
  * feed]`, `{rack-1: 8, rack-2: 6}` or `{a07: [esx01, esx02], a08: esx03..esx09}`.
  */
-export const places: Type<Places> = {
+export const places: SchemaType<LocationSpec> = {
   words:
     "a location: a domain, a list of domains, or the members of each domain, as in {rack-1: 8, rack-2: 6} or {a07: [esx01, esx02], a08: esx03..esx09}",
   isName: true,
@@ -42,15 +42,15 @@ export const NO_PLACE = "none";
 
 /** The number of instances that start on a host or in a domain when a replication begins. */
 export interface InitialPlacement {
-  readonly place: Name;
+  readonly place: NameAtPath;
   readonly count: number;
 }
 
-const initialPlacements: Type<readonly InitialPlacement[]> = {
+const initialPlacements: SchemaType<readonly InitialPlacement[]> = {
   words: "the initial number of instances per host or domain: {esx01: 2, esx02: 1}",
   schema: { type: "object", additionalProperties: { type: "integer", minimum: 1 } },
   read: (node) => {
-    node.recordValue(shortText(node.value));
+    node.recordValue(formatValueForDisplay(node.value));
     return Object.entries(node.value as object).map(([name, count]) => {
       if (!Number.isInteger(count) || count < 1)
         throw new InvalidValueError(
@@ -67,8 +67,8 @@ const affinityAndPlacement = list(either(name, initialPlacements, (written) => !
  * The type of the scenario key `in` for instances: an affinity to a location (`room-1`), initial instance
  * counts per host (`{esx01: 2, esx02: 1}`), or a list of both.
  */
-export const instancePlaces: Type<{
-  readonly only: readonly Name[];
+export const instancePlaces: SchemaType<{
+  readonly only: readonly NameAtPath[];
   readonly begin: readonly InitialPlacement[];
 }> = {
   words: affinityAndPlacement.words,

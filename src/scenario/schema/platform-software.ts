@@ -6,11 +6,11 @@
 
 import { softwareDefault } from "../../catalog/field-data/software-default.ts";
 import { ALL_PLATFORMS } from "../../catalog/platforms/index.ts";
-import { COLD_START, NO_START } from "../../catalog/recovery-tails.ts";
+import { COLD_START, NO_START_MODE_NAME } from "../../catalog/recovery-tails.ts";
 import { type DefaultTree, isSourcedDefault, mergeDefaults } from "../../catalog/sourced-default.ts";
 import { DATASTORE_SOFTWARE } from "../../model/domains.ts";
 import { isMap, type KeyPath, type RawMap, valueAt } from "../paths.ts";
-import { KINDS, kindOfName } from "./kinds.ts";
+import { DOMAIN_KINDS, kindOfName } from "./kinds.ts";
 import { managementPlaneOf } from "./management.ts";
 import { parseMultiplier } from "./rate-multiplier.ts";
 
@@ -85,7 +85,7 @@ function hasFailures(services: RawMap, name: string): boolean {
       isMap(failures) &&
       Object.keys(failures).length > 0 &&
       Object.keys(failures).every(
-        (mode) => mode === NO_START || valueAt(failures, [mode, "when"]) === COLD_START,
+        (mode) => mode === NO_START_MODE_NAME || valueAt(failures, [mode, "when"]) === COLD_START,
       );
     if (failures !== undefined && !isOnlyAtStart) return true;
     for (const key of ["needs", "primary", "standbys"])
@@ -121,7 +121,7 @@ function arraysOf({ domains }: RawMap): Set<string> {
   return new Set(
     entriesOf(domains).flatMap(([name, domain]) => {
       const kind = String(valueAt(domain, ["kind"]) ?? kindOfName(name));
-      if (Object.hasOwn(KINDS, kind) && KINDS[kind].effect === "stall") return [name, kind];
+      if (Object.hasOwn(DOMAIN_KINDS, kind) && DOMAIN_KINDS[kind].effect === "stall") return [name, kind];
       return wordsIn(valueAt(domain, ["failures"])).includes("hanging") ? [name] : [];
     }),
   );

@@ -15,8 +15,8 @@ import {
 import { mapValues } from "../paths.ts";
 import { map } from "./maps.ts";
 import { duration, durationOrNever, percentage, quantity, size } from "./quantities.ts";
-import { time } from "./time.ts";
-import { count, flag, list, number, type Setting, setting, type Type, word } from "./type.ts";
+import { durationDistribution } from "./time.ts";
+import { count, flag, list, number, type SchemaType, type Setting, setting, word } from "./type.ts";
 
 const unlimited = quantity("bandwidth", { infinite: "unlimited" });
 
@@ -31,11 +31,11 @@ type PolicySettings = {
  * `neutral` gets an empty source so that `quorate explain`, which lists only defaults with a source, omits
  * it.
  */
-function policy<T>(type: Type<T>, neutral: DefaultValue, meaning: string): Setting<T> {
+function policy<T>(type: SchemaType<T>, neutral: DefaultValue, meaning: string): Setting<T> {
   return setting(type, meaning, sourced(neutral, ""));
 }
 
-const takes = (meaning: string) => policy(time, "0s", meaning);
+const takes = (meaning: string) => policy(durationDistribution, "0s", meaning);
 const lasts = (meaning: string) => policy(duration, "0s", meaning);
 const does = (meaning: string) => policy(flag, false, meaning);
 const limit = (meaning: string) => policy(durationOrNever, "never", meaning);
@@ -88,7 +88,7 @@ export const POLICY_SETTINGS: PolicySettings = {
     fencingNeedsPower: does("fencing needs the host's BMC, so it fails while the host has no power"),
     fencingPerPeerBatch: lasts("time to ask one batch of peers; a total above 30 s lengthens fencing"),
     rebootsAloneAfter: policy(
-      time,
+      durationDistribution,
       "never",
       "time after which a host reboots if it reaches neither the management plane nor a peer",
     ),
@@ -121,7 +121,7 @@ export const POLICY_SETTINGS: PolicySettings = {
       "times of the start retries while storage is unavailable; if empty, the start waits for storage",
     ),
     retryEvery: policy(
-      time,
+      durationDistribution,
       "never",
       "interval between further start retries; never means that an operator must act",
     ),
@@ -131,13 +131,13 @@ export const POLICY_SETTINGS: PolicySettings = {
     podRemoval: takes("further time until the pods of a lost node are gone, if its Node is deleted"),
     forcedDetach: lasts("further time until a ReadWriteOnce volume is detached from a deleted Node"),
     diskTimeout: policy(
-      time,
+      durationDistribution,
       "never",
       "storage stall after which a guest needs a reset; drawn for each guest and stall",
     ),
     resumedWithin: lasts("maximum time for a guest to resume after its storage returns"),
     resetsAfter: policy(
-      time,
+      durationDistribution,
       "never",
       "time from a guest crash until the platform resets it; never means a manual reset",
     ),
@@ -146,7 +146,7 @@ export const POLICY_SETTINGS: PolicySettings = {
     batchSize: policy(count(), 100_000, "maximum number of guests that a responder resets or starts at once"),
     hostCheck: takes("time for responders to notice and check a returned host before a manual start"),
     operator: policy(
-      time,
+      durationDistribution,
       "never",
       "operator response time, from a declared host failure or the last failed retry to power-on",
     ),
@@ -346,7 +346,11 @@ export const POLICY_SETTINGS: PolicySettings = {
     rebuildAfterWork: policy(durationOrNever, "0s", "minimum repair delay if the host is in maintenance"),
     rebuildBandwidth: policy(unlimited, "unlimited", "maximum total rebuild bandwidth per host"),
     rebuildsPerHost: policy(count(), 1, "maximum concurrent rebuilds per host"),
-    peering: policy(time, "never", "time until a returning replica accepts writes while it resynchronizes"),
+    peering: policy(
+      durationDistribution,
+      "never",
+      "time until a returning replica accepts writes while it resynchronizes",
+    ),
     resync: takes("time to resynchronize a replica that has returned"),
     restore: takes("time to restore a volume from backup after all replicas are lost"),
     maintenance: which(
@@ -372,11 +376,11 @@ export const POLICY_SETTINGS: PolicySettings = {
 
 /** For each policy, the schema type that parses and validates its parameters. */
 export const POLICY_TYPES = mapValues(POLICY_SETTINGS, (settings) => map(settings)) as unknown as {
-  readonly [P in keyof EnginePolicies]: Type<EnginePolicies[P]>;
+  readonly [P in keyof EnginePolicies]: SchemaType<EnginePolicies[P]>;
 };
 
 /** Converts plain policy `values` into defaults that all cite `from` as their source. */
-export function withSource(
+export function policyDefaultsWithSource(
   values: Readonly<Record<string, object | undefined>>,
   from: Omit<SourcedDefault, "value">,
 ): DefaultTree {

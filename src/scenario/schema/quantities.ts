@@ -10,7 +10,7 @@ import {
 import { parseRange } from "../uncertainty/range.ts";
 import { InvalidValueError, parsesWithoutError } from "./config-node.ts";
 import { map } from "./maps.ts";
-import { type JsonSchema, number, optional, type Type, value } from "./type.ts";
+import { type JsonSchema, number, optional, type SchemaType, value } from "./type.ts";
 
 interface QuantityOptions {
   /** If true, zero is rejected. */
@@ -36,7 +36,7 @@ export function schemaOrUncertain(type: "string" | "number"): JsonSchema {
 }
 
 /** The JSON Schema of an uncertain parameter, such as `{unknown: 5y..20y}`. */
-export const UNKNOWN_SCHEMA: JsonSchema = {
+export const UNCERTAIN_VALUE_SCHEMA: JsonSchema = {
   properties: {
     unknown: {
       type: "string",
@@ -50,7 +50,7 @@ export const UNKNOWN_SCHEMA: JsonSchema = {
 };
 
 /** Returns the schema type of a number with a unit of `dimension`. The parsed value is in SI units. */
-export function quantity(dimension: Dimension, options: QuantityOptions = {}): Type<number> {
+export function quantity(dimension: Dimension, options: QuantityOptions = {}): SchemaType<number> {
   const { infinite } = options;
   const examples = [...unitExamples(dimension), ...(infinite === undefined ? [] : [infinite])];
   const pattern = `${unitPattern(dimension)}${infinite === undefined ? "" : `|^${infinite}$`}`;
@@ -111,7 +111,7 @@ export const duration = quantity("duration");
 export const positiveDuration = quantity("duration", { isPositive: true });
 
 /** The schema of a mean time between events, in seconds. It also accepts a rate, such as `4 per year`. */
-export const interval: Type<number> = value(
+export const interval: SchemaType<number> = value(
   "a mean interval (5y, 6 months) or a rate (4 per year, once in 5 years)",
   {
     ...schemaOrUncertain("string"),
@@ -122,7 +122,7 @@ export const interval: Type<number> = value(
 );
 
 /** The schema of an `interval` that also accepts `never`, which is read as infinity. */
-export const intervalOrNever: Type<number> = value(
+export const intervalOrNever: SchemaType<number> = value(
   `${interval.words}, or never`,
   { ...interval.schema, pattern: `${interval.schema.pattern}|^never$` },
   (written) => (written === "never" ? Number.POSITIVE_INFINITY : parseInterval(written)),
@@ -151,7 +151,7 @@ export const size = quantity("size");
 /** The schema of a bandwidth, read in bytes per second. */
 export const bandwidth = quantity("bandwidth");
 /** The schema of a reservation of CPU cores and memory. */
-export const capacity = map({
+export const resourceReservation = map({
   cpu: optional(number(0), "reserved CPU cores"),
   memory: optional(size, "reserved memory"),
 });
@@ -176,6 +176,6 @@ export function parseMixtureWeights(written: readonly string[]): number[] {
  * Returns whether `keys` are the weights of a mixture distribution, each of which is a percentage or the word
  * `rest`.
  */
-export function areShares(keys: readonly string[]): boolean {
+export function areMixtureWeights(keys: readonly string[]): boolean {
   return keys.length > 0 && keys.every((key) => key.endsWith("%") || key === "rest");
 }

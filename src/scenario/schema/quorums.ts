@@ -10,15 +10,24 @@ import {
   sourced,
 } from "../../catalog/sourced-default.ts";
 import type { Quorum as ModelQuorum } from "../../model/quorums.ts";
-import { nearest } from "../../text/nearest.ts";
+import { mostSimilarName } from "../../text/nearest.ts";
 import { isMap } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { kindInName } from "./kinds.ts";
 import { map } from "./maps.ts";
 import { duration, positiveDuration } from "./quantities.ts";
 import { type Reference, references } from "./reference.ts";
-import { time } from "./time.ts";
-import { flag, optional, type Setting, setting, shortText, type Type, type Values, word } from "./type.ts";
+import { durationDistribution } from "./time.ts";
+import {
+  flag,
+  formatValueForDisplay,
+  optional,
+  type SchemaType,
+  type Setting,
+  setting,
+  type Values,
+  word,
+} from "./type.ts";
 
 type QuorumTimings = Omit<ModelQuorum, "name" | "members" | "isStacked" | "hangsWithHost">;
 
@@ -32,23 +41,29 @@ export const QUORUM_SETTINGS = {
     "election timeout T: a follower starts an election after T to 2T without a heartbeat",
   ),
   heartbeat: setting(duration, "heartbeat interval"),
-  settle: setting(time, "time from winning an election to serving clients"),
+  settle: setting(durationDistribution, "time from winning an election to serving clients"),
   voteWindow: setting(
     duration,
     "split-vote window: candidacies closer together than this repeat the election",
   ),
   replacement: setting(
-    time,
+    durationDistribution,
     "time to replace a member whose disk is lost; the service's key of this name sets it",
   ),
   rejoinsItself: optional(flag, "a member with an empty disk rejoins without responders"),
   clientFailover: optional(duration, "time until clients stop sending requests to a silent member"),
-  patience: setting(time, "time that responders wait after losing quorum before they rebuild it"),
+  patience: setting(
+    durationDistribution,
+    "time that responders wait after losing quorum before they rebuild it",
+  ),
   coldStart: setting(
     word("majority", "all", "people"),
     "condition for restarting after all members were down: a majority is back, all are back, or a manual bootstrap",
   ),
-  restore: setting(time, "time to rebuild the quorum from its survivors, or to restore it from backup"),
+  restore: setting(
+    durationDistribution,
+    "time to rebuild the quorum from its survivors, or to restore it from backup",
+  ),
   isLeaderless: optional(flag, "writes wait for any silent member until the others exclude it"),
 } satisfies { [K in keyof QuorumTimings]: Setting<QuorumTimings[K]> };
 
@@ -105,7 +120,7 @@ const manualGalera = (source: string): DefaultTree => ({ ...GALERA, coldStart: s
  * The default parameters of each kind of quorum system that is known to differ from etcd. All other kinds use
  * etcd's parameters.
  */
-export const QUORUMS: Readonly<Record<string, DefaultTree>> = {
+export const QUORUM_DEFAULTS_BY_KIND: Readonly<Record<string, DefaultTree>> = {
   galera: GALERA,
   kolla: manualGalera("kolla-ansible, roles/mariadb, recover_cluster.yml: the playbook is run manually"),
   bitnami: manualGalera(
@@ -152,7 +167,7 @@ const ETCD_TIMEOUT_MAX = 50;
  * The schema type of a quorum timeout or interval. A bare number is rejected with a hint to add `ms`, because
  * etcd's own flags are in milliseconds without a unit.
  */
-const timeout: Type<number> = {
+const timeout: SchemaType<number> = {
   ...positiveDuration,
   read: (node) => {
     if (typeof node.written === "number" && node.written > 0)
@@ -178,7 +193,7 @@ export const QUORUM_KEYS = {
     "each API server uses only its local etcd member; by default true for the `management` service of Kubernetes",
   ),
   replacement: optional(
-    time,
+    durationDistribution,
     "work to replace a quorum member that lost its disk, or `never`; by default a median of 30 min and a p95 of 4 h",
   ),
 };
@@ -199,17 +214,17 @@ export interface QuorumSpec extends Pick<ModelQuorum, "isStacked" | "hangsWithHo
  * The schema type of a quorum's members. A word in the quorum's name, such as `etcd` in `staging-etcd` or
  * `galera`, selects its kind.
  */
-export const quorumMembers: Type<readonly Reference[]> = {
+export const quorumMembers: SchemaType<readonly Reference[]> = {
   ...references,
   read: (node) => {
     const name = String(node.path.at(-1));
-    const kinds = Object.keys(QUORUMS);
+    const kinds = Object.keys(QUORUM_DEFAULTS_BY_KIND);
     if (/^(witness|arbiter|qdevice)$/i.test(name))
       throw new InvalidValueError(
         "a witness is a member of a quorum, not a separate quorum; list all members together: {corosync: [pve, small-site]}",
         true,
       );
-    const similar = nearest(name, kinds);
+    const similar = mostSimilarName(name, kinds);
     if (kindInName(name, kinds) === undefined && similar !== undefined)
       throw new InvalidValueError(
         `this name resembles a known kind of quorum; did you mean ${JSON.stringify(similar)}?`,
@@ -235,14 +250,14 @@ export function quorumsOf(
   const names = Object.keys(members);
   const stacked = values.stacked ? (names.find((name) => /etcd/i.test(name)) ?? names[0]) : undefined;
   const entries = names.map((name): [string, QuorumSpec] => {
-    const kind = kindInName(name, Object.keys(QUORUMS));
+    const kind = kindInName(name, Object.keys(QUORUM_DEFAULTS_BY_KIND));
     const quorum = node.at("quorum").at(name);
     // A built-in control plane does not hang with its host, because it keeps its log on the hosts' boot
     // disks, which a datastore stall does not affect.
     const hangsWithHost = kind === undefined && quorum.defaults === undefined;
     const isEtcd = /etcd/i.test(name) || (hangsWithHost && !KRAFT_NAME.test(name));
     const defaults = {
-      ...(kind === undefined ? ETCD : QUORUMS[kind]),
+      ...(kind === undefined ? ETCD : QUORUM_DEFAULTS_BY_KIND[kind]),
       ...(isEtcd && { clientFailover: EXTERNAL_FAILOVER }),
       ...(name === stacked && { clientFailover: STACKED_FAILOVER }),
       ...overridesOf(node, name, values),
@@ -291,7 +306,7 @@ function checkTimings(
   isEtcd: boolean,
 ): void {
   const key = node.at("election-timeout").written === undefined ? "heartbeat-interval" : "election-timeout";
-  const given = `${name} has election-timeout ${shortText(defaults.electionTimeout.value)} and heartbeat-interval ${shortText(defaults.heartbeat.value)}`;
+  const given = `${name} has election-timeout ${formatValueForDisplay(defaults.electionTimeout.value)} and heartbeat-interval ${formatValueForDisplay(defaults.heartbeat.value)}`;
   const remedy = "raise the timeout or lower the interval";
   // The comparison is in whole milliseconds, as in etcd, so that rounding cannot reject an exact ratio.
   if (isEtcd && Math.round(electionTimeout * 1000) < ETCD_HEARTBEATS_MIN * Math.round(heartbeat * 1000))

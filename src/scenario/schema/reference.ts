@@ -6,10 +6,10 @@ import { parseUnit } from "../../text/units.ts";
 import { isMap, type KeyPath, type RawMap, valueAt } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { kindOfName } from "./kinds.ts";
-import { describeValue, list, shortText, type Type, text } from "./type.ts";
+import { describeValue, formatValueForDisplay, list, type SchemaType, text } from "./type.ts";
 
 /** A name in a scenario, with the path where it was written. */
-export interface Name {
+export interface NameAtPath {
   readonly name: string;
   readonly path: KeyPath;
 }
@@ -28,7 +28,7 @@ export interface Reference {
   readonly path: KeyPath;
 }
 
-export const name: Type<Name> = {
+export const name: SchemaType<NameAtPath> = {
   ...text,
   words: "a name",
   isName: true,
@@ -42,7 +42,7 @@ export const name: Type<Name> = {
 
 const WORDS = "a name, optionally with the required amount: 80% of worker, 1 of feed + battery";
 
-export const reference: Type<Reference> = {
+export const reference: SchemaType<Reference> = {
   ...text,
   words: WORDS,
   isName: true,
@@ -55,7 +55,8 @@ export const reference: Type<Reference> = {
     const reference = parseReference(text.read(node));
     // When a suggested fix is being validated (`isDryRun`), reject multi-word phrases such as `web and
     // database`, so that none is suggested in place of a name.
-    if (node.isDryRun && reference.names.some(phraseOf)) throw new InvalidValueError("no name");
+    if (node.isDryRun && reference.names.some(parseMultiWordReference))
+      throw new InvalidValueError("no name");
     for (const name of reference.names) node.recordReference(name);
     return { ...reference, path: node.path };
   },
@@ -68,7 +69,7 @@ const AMOUNT_OF = /^([\d.]+ ?%?|all|any|one) of$/;
  * This means the same as the string `80% of small + large`, but is not subject to the length limit on
  * strings.
  */
-const referenceOfAnyLength: Type<Reference> = {
+const referenceOfAnyLength: SchemaType<Reference> = {
   ...reference,
   schema: {
     anyOf: [
@@ -92,8 +93,8 @@ const referenceOfAnyLength: Type<Reference> = {
   },
 };
 
-export const references: Type<readonly Reference[]> = list(referenceOfAnyLength);
-export const names: Type<readonly Name[]> = list(name);
+export const references: SchemaType<readonly Reference[]> = list(referenceOfAnyLength);
+export const names: SchemaType<readonly NameAtPath[]> = list(name);
 
 /**
  * Returns a suggestion for a map that was written in place of a reference, such as `{database: 1, web: 3}` or
@@ -111,7 +112,7 @@ function insteadOfMap(node: ConfigNode, written: RawMap): string | undefined {
       ? `expected a name, not a map; if any one of these is sufficient, write ${any}`
       : undefined;
   }
-  const terms = entries.map(([name, amount]) => `${shortText(amount)} of ${name}`);
+  const terms = entries.map(([name, amount]) => `${formatValueForDisplay(amount)} of ${name}`);
   if (
     !entries.every(([name, amount]) => isAmount(String(amount)) && isDeclared(name)) ||
     !node.accepts(references, terms)
@@ -180,7 +181,7 @@ export function isAmount(text: string): boolean {
  * Several words that the user wrote where a name is expected: `9 worker`, `web and database`, `feed or
  * battery`, `cooling for 20m`.
  */
-export interface Phrase {
+export interface MultiWordReference {
   /**
    * How many of the named components are required, as the user wrote it: "9" in `9 worker`, or a word such as
    * "majority". It is "1" for `feed or battery`.
@@ -194,10 +195,10 @@ const PHRASE =
   /^(?:(?:at least |a (?=majority))?([\d.]+ ?%?|all|any|one|majority) (?:of )?)?(.*?)(?: for (.+))?$/;
 
 /**
- * Splits a multi-word reference such as `9 worker` or `feed or battery` into the fields of a `Phrase`.
+ * Splits a multi-word reference such as `9 worker` or `feed or battery` into the fields of a `MultiWordReference`.
  * Returns undefined for a plain name.
  */
-export function phraseOf(written: string): Phrase | undefined {
+export function parseMultiWordReference(written: string): MultiWordReference | undefined {
   const [, amount, rest = "", duration] = PHRASE.exec(written.trim().replace(/\s+/g, " ")) ?? [];
   const names = rest.split(/[,+]| and | or /).map((name) => name.trim());
   if (amount === undefined && duration === undefined && names.length === 1) return undefined;

@@ -4,18 +4,18 @@ import { isMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { map } from "./maps.ts";
 import { positiveDuration } from "./quantities.ts";
-import { time } from "./time.ts";
-import { describeValue, optional, type Type, word } from "./type.ts";
+import { durationDistribution } from "./time.ts";
+import { describeValue, optional, type SchemaType, word } from "./type.ts";
 
 const asynchronous = map({
-  lag: optional(time, "age of a copy that receives a continuous stream of writes"),
+  lag: optional(durationDistribution, "age of a copy that receives a continuous stream of writes"),
   every: optional(positiveDuration, "interval between periodic transfers"),
 });
 
 const synchronous = word("synchronous");
 const WORDS = "synchronous, {lag: 2s} or {every: 5m}";
 
-export const replication: Type<Replication> = {
+export const replication: SchemaType<Replication> = {
   words: WORDS,
   example: "synchronous",
   settings: asynchronous.settings,

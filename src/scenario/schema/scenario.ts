@@ -8,9 +8,9 @@ import { InvalidValueError } from "./config-node.ts";
 import { domain } from "./domains.ts";
 import { exportedByCluster } from "./exported.ts";
 import { gapsByName } from "./gaps.ts";
-import { map, named, withCountShorthand } from "./maps.ts";
+import { map, mapOfNamedEntries, withCountShorthand } from "./maps.ts";
 import { people } from "./people.ts";
-import { quantity, UNKNOWN_SCHEMA } from "./quantities.ts";
+import { quantity, UNCERTAIN_VALUE_SCHEMA } from "./quantities.ts";
 import { parseMultiplier } from "./rate-multiplier.ts";
 import { script } from "./script.ts";
 import { service } from "./services.ts";
@@ -79,23 +79,23 @@ export const scenario = map({
     "how this site differs from the stated and assumed values, as quorate calibrate estimates it",
   ),
   people: optional(
-    named(withCountShorthand(people), "teams", "{engineers: {count: 2}}"),
+    mapOfNamedEntries(withCountShorthand(people), "teams", "{engineers: {count: 2}}"),
     "responder (on-call) teams",
   ),
   domains: optional(
-    named(withCountShorthand(domain), "domains", "{rack: {count: 4}}"),
+    mapOfNamedEntries(withCountShorthand(domain), "domains", "{rack: {count: 4}}"),
     "failure domains and shared components",
   ),
   clusters: required(
-    named(cluster, "clusters", "{prod: {platform: vsphere, hosts: {esx: 8}}}"),
+    mapOfNamedEntries(cluster, "clusters", "{prod: {platform: vsphere, hosts: {esx: 8}}}"),
     "clusters of hosts and their instances",
   ),
   changes: optional(
-    named(change, "changes", "{patches: {to: prod, every: 30d}}"),
+    mapOfNamedEntries(change, "changes", "{patches: {to: prod, every: 30d}}"),
     "planned maintenance and rollouts",
   ),
   services: optional(
-    named(withCountShorthand(service), "services", "{shop: {needs: 80% of worker}}"),
+    mapOfNamedEntries(withCountShorthand(service), "services", "{shop: {needs: 80% of worker}}"),
     "services whose availability is reported",
   ),
   script: optional(script, "fault injection (game day): scheduled events, or an outage log to replay"),
@@ -109,7 +109,7 @@ export const scenario = map({
     "what an import could not read or had to assume, which results show until you accept it: `gaps: {missing-dns: accepted}`",
   ),
   variants: optional(
-    named(anything),
+    mapOfNamedEntries(anything),
     "alternatives to the baseline, each a map of paths to new values; null removes a key",
   ),
 });
@@ -136,6 +136,6 @@ export function jsonSchema(): Record<string, unknown> {
     // Require the mandatory keys only in a file without `include`, because an included file may supply them.
     if: { required: ["include"] },
     else: { required, properties: { clusters: { additionalProperties: { required: CLUSTER_NEEDS } } } },
-    $defs: { time: TIME_SCHEMA, unknown: UNKNOWN_SCHEMA },
+    $defs: { time: TIME_SCHEMA, unknown: UNCERTAIN_VALUE_SCHEMA },
   };
 }

@@ -7,7 +7,7 @@ import { ZONE_EXAMPLES, zoneCalled } from "../logs/zones.ts";
 import { isMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { effect } from "./effects.ts";
-import { map, named } from "./maps.ts";
+import { map, mapOfNamedEntries } from "./maps.ts";
 import { duration, positiveDuration } from "./quantities.ts";
 import { names } from "./reference.ts";
 import {
@@ -16,7 +16,7 @@ import {
   list,
   optional,
   required,
-  type Type,
+  type SchemaType,
   text,
   type ValueOf,
   value,
@@ -49,7 +49,7 @@ export const scriptEventType = map({
 });
 
 /** One scripted event that has been read, such as a failure or a drain at a fixed time. */
-export type ScriptLine = ValueOf<typeof scriptEventType>;
+export type ScriptEvent = ValueOf<typeof scriptEventType>;
 
 /**
  * Parses a timestamp or an offset. A timestamp without a zone uses the log's zone, and an offset such as
@@ -96,7 +96,10 @@ const record = map({
     "order of ambiguous dates: 03/01 is in March (`us`) or January (`european`)",
   ),
   step: optional(positiveDuration, "step of the Prometheus query; by default inferred from the timestamps"),
-  names: optional(named(text), "maps names in the log to hosts or domains: `names: {esx07: prod/esx-07}`"),
+  names: optional(
+    mapOfNamedEntries(text),
+    "maps names in the log to hosts or domains: `names: {esx07: prod/esx-07}`",
+  ),
   others: optional(
     word("skipped"),
     "`skipped` ignores names that match no host or domain; by default they are an error",
@@ -112,13 +115,13 @@ const record = map({
 /** The settings with which a script reads and replays an outage log. */
 export type OutageLogSpec = ValueOf<typeof record>;
 
-export type ScriptSpec = { readonly lines: readonly ScriptLine[]; readonly record?: OutageLogSpec };
+export type ScriptSpec = { readonly lines: readonly ScriptEvent[]; readonly record?: OutageLogSpec };
 
 const lines = list(scriptEventType);
 
 const EXAMPLE = "[{at: 30d, fail: rack-2, for: 4h}]";
 
-export const script: Type<ScriptSpec> = {
+export const script: SchemaType<ScriptSpec> = {
   words: `a list of events such as ${EXAMPLE}, or the name of an outage log`,
   example: EXAMPLE,
   schema: { anyOf: [{ type: "array", items: scriptEventType.schema }, { type: "string" }, record.schema] },

@@ -1,11 +1,11 @@
 /** The schema of a service's data: its primary and standbys, their replication and failover, and backups. */
 import {
   AUTOMATIC_FAILOVER,
-  BACKUP,
-  MANAGER_POLICIES,
-  MANAGERS,
+  BACKUP_DEFAULTS,
+  DATA_REPLICATION_DEFAULT,
+  FAILOVER_MANAGER_DEFAULTS,
+  FAILOVER_MANAGER_POLICIES,
   MANUAL_FAILOVER,
-  REPLICATION,
 } from "../../catalog/failover.ts";
 import { FAILOVER_MANAGERS } from "../../model/service-data.ts";
 import { isMap, type RawMap, valueAt } from "../paths.ts";
@@ -14,16 +14,22 @@ import { map } from "./maps.ts";
 import { durationOrNever, percentage, positiveDuration } from "./quantities.ts";
 import { name, names } from "./reference.ts";
 import { replication } from "./replication.ts";
-import { time } from "./time.ts";
-import { count, flag, optional, setting, type Type, type ValueOf, word } from "./type.ts";
+import { durationDistribution } from "./time.ts";
+import { count, flag, optional, type SchemaType, setting, type ValueOf, word } from "./type.ts";
 
 const failoverKeys = map({
   manager: optional(
     word(...FAILOVER_MANAGERS),
     "product that promotes a standby, which supplies the defaults",
   ),
-  takes: setting(time, "time until a standby serves, after the loss of the primary or the team's response"),
-  databaseTakes: optional(time, "time until a standby serves if only the database fails, and not its node"),
+  takes: setting(
+    durationDistribution,
+    "time until a standby serves, after the loss of the primary or the team's response",
+  ),
+  databaseTakes: optional(
+    durationDistribution,
+    "time until a standby serves if only the database fails, and not its node",
+  ),
   maxLag: optional(
     durationOrNever,
     "longest period of writes that an automatically promoted standby may lack",
@@ -36,17 +42,17 @@ const failoverKeys = map({
     "services that a promotion needs but a serving primary does not: `promotionNeeds: operator`",
   ),
   lease: setting(
-    time,
+    durationDistribution,
     "time for which the primary serves after it loses `needs`; with `never`, it keeps serving",
   ),
   restart: setting(
-    time,
+    durationDistribution,
     "time that a primary takes to serve again after it has stopped itself: `restart: 10s`",
   ),
   failsafe: optional(flag, "whether the primary serves without `needs` while it reaches every standby"),
   fails: setting(percentage, "probability that a failover fails"),
-  repair: setting(time, "time that responders take to complete a failed failover"),
-  switchover: setting(time, "downtime when the role moves for maintenance or failback"),
+  repair: setting(durationDistribution, "time that responders take to complete a failed failover"),
+  switchover: setting(durationDistribution, "downtime when the role moves for maintenance or failback"),
   failback: setting(
     durationOrNever,
     "time for which the original primary must be healthy before the role returns to it",
@@ -54,7 +60,7 @@ const failoverKeys = map({
   fencing: setting(flag, "whether a primary stops before a standby is promoted; otherwise both can write"),
 });
 
-const failover: Type<ValueOf<typeof failoverKeys>> = {
+const failover: SchemaType<ValueOf<typeof failoverKeys>> = {
   ...failoverKeys,
   read: (node) => {
     const by = ({ automatic: "automatic", people: "people", manual: "people" } as RawMap)[String(node.value)];
@@ -67,7 +73,7 @@ const failover: Type<ValueOf<typeof failoverKeys>> = {
 
 export const backup = map({
   every: setting(positiveDuration, "interval between backups"),
-  restore: setting(time, "time to restore a backup, or to copy the data to an empty standby"),
+  restore: setting(durationDistribution, "time to restore a backup, or to copy the data to an empty standby"),
 });
 
 /** The keys of a service that describe its data: the primary, standbys, replication, failover and backups. */
@@ -97,14 +103,14 @@ export function withDataDefaults(node: ConfigNode): ConfigNode {
           [key],
           true,
         );
-    return written.backup === undefined ? node : node.withDefaults({ ...defaults, backup: BACKUP });
+    return written.backup === undefined ? node : node.withDefaults({ ...defaults, backup: BACKUP_DEFAULTS });
   }
   if (written.standby !== undefined && typeof written.standby !== "boolean")
     throw new InvalidValueError(
       '"standby" is true or false; to name the standbys of the primary, write "standbys"',
     );
   const manager = FAILOVER_MANAGERS.find((each) => each === valueAt(written, ["failover", "manager"]));
-  for (const key of MANAGER_POLICIES[manager ?? "generic"].needsStore ? [] : ["lease", "failsafe"])
+  for (const key of FAILOVER_MANAGER_POLICIES[manager ?? "generic"].needsStore ? [] : ["lease", "failsafe"])
     if (valueAt(written, ["failover", key]) !== undefined && !valueAt(written, ["failover", "needs"]))
       node.report(
         `"${key}" applies only to a failover with "needs"; name the service that holds the lock, or remove it`,
@@ -112,15 +118,15 @@ export function withDataDefaults(node: ConfigNode): ConfigNode {
         true,
       );
   const by = valueAt(written, ["failover", "by"]) ?? "automatic";
-  const own = MANAGERS[manager ?? "generic"];
+  const own = FAILOVER_MANAGER_DEFAULTS[manager ?? "generic"];
   const { synchronousStandbys } = own;
   return node.withDefaults({
     ...defaults,
-    replication: REPLICATION,
+    replication: DATA_REPLICATION_DEFAULT,
     failover:
       by === "automatic"
         ? { ...AUTOMATIC_FAILOVER, ...own }
         : { ...MANUAL_FAILOVER, ...(synchronousStandbys && { synchronousStandbys }) },
-    backup: BACKUP,
+    backup: BACKUP_DEFAULTS,
   });
 }

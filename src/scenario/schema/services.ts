@@ -1,15 +1,15 @@
 /** The schema of services: their dependencies, quorums and SLOs. */
 
 import { DEPRECATED_KEY_SPELLINGS } from "../renamed-keys.ts";
-import { failuresOf } from "./failures.ts";
-import { map, named, rejectSingleValue } from "./maps.ts";
+import { failureModesTypeFor } from "./failures.ts";
+import { map, mapOfNamedEntries, rejectSingleValue } from "./maps.ts";
 import { money } from "./money.ts";
 import { objectives } from "./objectives.ts";
 import { QUORUM_KEYS, type QuorumSpec, quorumMembers, quorumsOf } from "./quorums.ts";
 import { references } from "./reference.ts";
 import { DATA_KEYS, withDataDefaults } from "./service-data.ts";
-import { time } from "./time.ts";
-import { count, flag, list, optional, type Type, text, type ValueOf, word } from "./type.ts";
+import { durationDistribution } from "./time.ts";
+import { count, flag, list, optional, type SchemaType, text, type ValueOf, word } from "./type.ts";
 
 const keys = map({
   count: optional(
@@ -21,7 +21,7 @@ const keys = map({
     "dependencies, all of which are required; each can be k-of-n: `needs: 80% of worker`",
   ),
   calls: optional(
-    named(word("required", "optional", "assumed"), "services", "{db: required}"),
+    mapOfNamedEntries(word("required", "optional", "assumed"), "services", "{db: required}"),
     "services that it calls, which may call it in turn: `calls: {db: required, ads: optional}`; an `assumed` call counts as required, and results say how much rests on it",
   ),
   role: optional(
@@ -33,16 +33,16 @@ const keys = map({
     "the application that it is a part of, which an import records: `application: shop`; an `entry` point is assumed to call the other parts that no entry point requires, and by default belongs to the applications of the services that it requires",
   ),
   quorum: optional(
-    named(quorumMembers, "quorums", "{etcd: control-plane}"),
+    mapOfNamedEntries(quorumMembers, "quorums", "{etcd: control-plane}"),
     "quorums, each needing a majority of its members up and reachable: `quorum: {etcd: control-plane}`",
   ),
   ...QUORUM_KEYS,
   ...DATA_KEYS,
   rebuild: optional(
-    time,
+    durationDistribution,
     "time to rebuild a quorum from its survivors, or from backup if there are none; by default that of the quorum's kind",
   ),
-  failures: optional(failuresOf("service"), "failure modes of the service itself"),
+  failures: optional(failureModesTypeFor("service"), "failure modes of the service itself"),
   coldStandby: {
     ...optional(flag, "whether the service is not in use, so that its outages do not reveal latent faults"),
     formerly: DEPRECATED_KEY_SPELLINGS.coldStandby,
@@ -58,7 +58,7 @@ export interface ServiceSpec extends Omit<ValueOf<typeof keys>, "quorum"> {
   readonly quorum: Readonly<Record<string, QuorumSpec>> | undefined;
 }
 
-export const service: Type<ServiceSpec> = {
+export const service: SchemaType<ServiceSpec> = {
   ...keys,
   read: (node) => {
     // If the user wrote a single value instead of a map, check the suggested fix against the whole `service`

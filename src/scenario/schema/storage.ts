@@ -17,19 +17,19 @@ import { choiceJsonSchema, selectedAlternativeIn } from "./choices.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { kindOfName } from "./kinds.ts";
 import { map } from "./maps.ts";
-import { POLICY_TYPES, withSource } from "./policies.ts";
+import { POLICY_TYPES, policyDefaultsWithSource } from "./policies.ts";
 import { durationOrNever, quantity } from "./quantities.ts";
-import { type Name, name, names } from "./reference.ts";
+import { type NameAtPath, name, names } from "./reference.ts";
 import { replication } from "./replication.ts";
-import { time } from "./time.ts";
+import { durationDistribution } from "./time.ts";
 import {
   count,
   either,
   flag,
   optional,
+  type SchemaType,
   type Settings,
   setting,
-  type Type,
   text,
   type ValueOf,
   type Values,
@@ -54,7 +54,7 @@ const storeSettings = {
     "bandwidth that a host devotes to rebuilding replicas",
   ),
   restore: {
-    ...optional(time, "time to restore a volume from backup after all replicas are lost"),
+    ...optional(durationDistribution, "time to restore a volume from backup after all replicas are lost"),
     formerly: DEPRECATED_KEY_SPELLINGS.restore,
   },
 };
@@ -116,15 +116,23 @@ const mirroredArrays = map({
     "domain or host of the witness (mediator), or `none`; without one, the preferred side decides",
   ),
   preferred,
-  pause: setting(time, "I/O stall when an array or the link is lost", MIRRORED_ARRAYS.pause),
-  resync: setting(time, "time that a returning array takes to catch up", MIRRORED_ARRAYS.resync),
+  pause: setting(durationDistribution, "I/O stall when an array or the link is lost", MIRRORED_ARRAYS.pause),
+  resync: setting(
+    durationDistribution,
+    "time that a returning array takes to catch up",
+    MIRRORED_ARRAYS.resync,
+  ),
   takeover: setting(
-    time,
+    durationDistribution,
     "time that responders take to force an array without a majority into service, or `never`",
     MIRRORED_ARRAYS.takeover,
   ),
   restore: {
-    ...setting(time, "time to restore from backup after both arrays are lost", MIRRORED_ARRAYS.restore),
+    ...setting(
+      durationDistribution,
+      "time to restore from backup after both arrays are lost",
+      MIRRORED_ARRAYS.restore,
+    ),
     formerly: DEPRECATED_KEY_SPELLINGS.restore,
   },
 });
@@ -134,9 +142,9 @@ export type MirrorSpec = ValueOf<typeof mirroredArrays>;
 /** The settings of a replicated datastore that decide which of its voters must be reachable. */
 export interface VotingSpec {
   /** The host or domain of the witness, if the scenario names one. */
-  readonly witness?: Name;
-  readonly preferred?: Name;
-  readonly monitors?: number | readonly Name[];
+  readonly witness?: NameAtPath;
+  readonly preferred?: NameAtPath;
+  readonly monitors?: number | readonly NameAtPath[];
   readonly hasMonitors: boolean;
   readonly ownerAfter: Distribution;
   readonly ownerHasMajority: boolean;
@@ -192,11 +200,11 @@ const REPLICATED: PlatformDatastore = {
  */
 export function storageTypeFor(
   platformStores: Readonly<Record<string, PlatformDatastore>>,
-): Type<StorageSpec> {
+): SchemaType<StorageSpec> {
   const stores: Readonly<Record<string, PlatformDatastore>> = { ...platformStores, replicated: REPLICATED };
   const storeTypes = mapValues(
     stores,
-    (store) => map(settingsOfStore(store)) as Type<unknown> as Type<StoreValues>,
+    (store) => map(settingsOfStore(store)) as SchemaType<unknown> as SchemaType<StoreValues>,
   );
   const types = { ...storeTypes, [MIRRORED]: mirroredArrays };
   const known = Object.keys(types);
@@ -243,7 +251,7 @@ export function storageTypeFor(
  * Returns `keys` without a witness if it is `none`. A scenario writes `witness: none` to remove a witness
  * that an included file sets.
  */
-function withoutNone<Keys extends { readonly witness?: number | Name }>(keys: Keys): Keys {
+function withoutNone<Keys extends { readonly witness?: number | NameAtPath }>(keys: Keys): Keys {
   const isNone = typeof keys?.witness === "object" && keys.witness.name === "none";
   return isNone ? { ...keys, witness: undefined } : keys;
 }
@@ -289,7 +297,9 @@ function ownerRules(
 ): Pick<VotingSpec, "ownerAfter" | "ownerHasMajority"> {
   if (rules === undefined) return { ownerAfter: fixed(Number.POSITIVE_INFINITY), ownerHasMajority: false };
   const policies = node.withValue(undefined).at("policies");
-  const ownerAfter = policies.at("votesMoveAfter", OWNER_AFTER_DESCRIPTION, rules.ownerAfter).read(time);
+  const ownerAfter = policies
+    .at("votesMoveAfter", OWNER_AFTER_DESCRIPTION, rules.ownerAfter)
+    .read(durationDistribution);
   return { ownerAfter, ownerHasMajority: rules.ownerHasMajority };
 }
 
@@ -307,11 +317,14 @@ function storePolicies(datastore: PlatformDatastore, values: StoreValues, writte
   const userOverride = (key: string, ...keys: readonly string[]): DefaultTree => {
     const value = isMap(written) ? written[key] : undefined;
     const store = Object.fromEntries(keys.map((policyKey) => [policyKey, value]));
-    return value === undefined ? {} : withSource({ store }, { source: `${key}, set by you` });
+    return value === undefined ? {} : policyDefaultsWithSource({ store }, { source: `${key}, set by you` });
   };
   const counts = { replicas, witnesses: votes, need: need(replicas, votes) };
   return [
-    withSource({ store: counts }, copies === undefined ? fallback : { source: "copies, set by you" }),
+    policyDefaultsWithSource(
+      { store: counts },
+      copies === undefined ? fallback : { source: "copies, set by you" },
+    ),
     ...["rebuildDelay", DEPRECATED_KEY_SPELLINGS.rebuildDelay].map((key) =>
       userOverride(key, "rebuildAfter", "rebuildAfterDiskLoss"),
     ),

@@ -22,13 +22,13 @@ import { isMap, type RawMap } from "../paths.ts";
 import { InvalidValueError, parsesWithoutError } from "./config-node.ts";
 import { exactKeyCountSchema } from "./maps.ts";
 import {
-  areShares,
+  areMixtureWeights,
   parseInterval,
   parseMixtureWeights,
   parseQuantity,
   schemaOrUncertain,
 } from "./quantities.ts";
-import { type JsonSchema, shortText, type Type, value } from "./type.ts";
+import { formatValueForDisplay, type JsonSchema, type SchemaType, value } from "./type.ts";
 
 const EXAMPLES = ["4h", "10m..15m", "never"];
 const FORMS = "4h, 10m..15m, {median: 1h, p95: 8h}, never";
@@ -62,13 +62,17 @@ const FAMILIES: Readonly<Record<string, (parameters: unknown) => Distribution>> 
 };
 
 /** The schema of a distribution of durations, read in seconds. */
-export const time: Type<Distribution> = value(WORDS, { $ref: "#/$defs/time" }, parseTime);
+export const durationDistribution: SchemaType<Distribution> = value(
+  WORDS,
+  { $ref: "#/$defs/time" },
+  parseTime,
+);
 
 /**
- * The schema type of a time to failure. It accepts the same values as the type `time`, but its error for a
+ * The schema type of a time to failure. It accepts the same values as `durationDistribution`, but its error for a
  * number without a unit does not suggest seconds.
  */
-export const lifetime: Type<Distribution> = value(WORDS, time.schema, (written) =>
+export const lifetime: SchemaType<Distribution> = value(WORDS, durationDistribution.schema, (written) =>
   /^\d+([.:]\d+)?$/.test(String(written)) ? fixed(parseInterval(written)) : parseTime(written),
 );
 
@@ -92,10 +96,13 @@ function parseTime(written: unknown): Distribution {
     const forms = [parameters, ...Object.values(parameters)].map((inner) => ({ [String(name)]: inner }));
     const valid = forms.find((form) => parsesWithoutError(() => parseTime(form)));
     if (valid !== undefined)
-      throw new InvalidValueError(`the distribution's name must be the key; write ${shortText(valid)}`);
+      throw new InvalidValueError(
+        `the distribution's name must be the key; write ${formatValueForDisplay(valid)}`,
+      );
     throw invalidTimeError(written);
   }
-  if (areShares(keys)) return mixture(parseMixtureWeights(keys), Object.values(written).map(parseTime));
+  if (areMixtureWeights(keys))
+    return mixture(parseMixtureWeights(keys), Object.values(written).map(parseTime));
   if (QUANTILES.some((key) => Object.hasOwn(written, key))) return lognormalOf(withoutRepetition(written));
   const [family] = keys;
   if (keys.length === 1 && Object.hasOwn(FAMILIES, family)) return FAMILIES[family](written[family]);

@@ -1,17 +1,17 @@
 /**
- * The building blocks of the scenario schema. A `Type` defines how a value is read, its JSON Schema for
+ * The building blocks of the scenario schema. A `SchemaType` defines how a value is read, its JSON Schema for
  * editors, and its description for messages and the manual. A `Setting` adds the description and default of
  * one key.
  */
 import { parseDocument } from "yaml";
 import type { SourcedDefault } from "../../catalog/sourced-default.ts";
-import { suggestion } from "../../text/nearest.ts";
+import { spellingSuggestionText } from "../../text/nearest.ts";
 import { isMap } from "../paths.ts";
 import { InvalidValueError, type Reader } from "./config-node.ts";
 
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
-export interface Type<T> extends Reader<T> {
+export interface SchemaType<T> extends Reader<T> {
   /** A description of the accepted values, such as "a duration: 30s, 15m, 4h". */
   readonly words: string;
   readonly schema: JsonSchema;
@@ -33,7 +33,7 @@ export interface Type<T> extends Reader<T> {
   /**
    * The type of every value in a map whose keys are names chosen by the user, such as the map of clusters.
    */
-  readonly each?: Type<unknown>;
+  readonly each?: SchemaType<unknown>;
   /**
    * Example values for the required keys of this type. They are added to any map that an error message
    * suggests, so that the suggestion is valid.
@@ -42,7 +42,7 @@ export interface Type<T> extends Reader<T> {
 }
 
 export interface Setting<T> {
-  readonly type: Type<T>;
+  readonly type: SchemaType<T>;
   /** The description of the key, for the manual, editors and `quorate explain`. */
   readonly meaning: string;
   /** The default that applies unless the user, the platform or the kind of component supplies a value. */
@@ -64,7 +64,7 @@ export type Values<S extends Settings> = {
 export type ValueOf<T> = T extends Reader<infer V> ? V : never;
 
 /** Defines a scenario key that the user must set. */
-export function required<T>(type: Type<T>, meaning: string): Setting<T> {
+export function required<T>(type: SchemaType<T>, meaning: string): Setting<T> {
   return { type, meaning, isRequired: true };
 }
 
@@ -72,11 +72,11 @@ export function required<T>(type: Type<T>, meaning: string): Setting<T> {
  * Defines a scenario key that has a default value. The default is supplied by the platform or the kind of
  * component, or given here as `otherwise`.
  */
-export function setting<T>(type: Type<T>, meaning: string, otherwise?: SourcedDefault): Setting<T> {
+export function setting<T>(type: SchemaType<T>, meaning: string, otherwise?: SourcedDefault): Setting<T> {
   return { type, meaning, ...(otherwise && { otherwise }) };
 }
 
-export function optional<T>(type: Type<T>, meaning: string): Setting<T | undefined> {
+export function optional<T>(type: SchemaType<T>, meaning: string): Setting<T | undefined> {
   return { type, meaning, isOptional: true };
 }
 
@@ -84,20 +84,20 @@ export function optional<T>(type: Type<T>, meaning: string): Setting<T | undefin
  * Returns a schema type that reads one scenario value with `parse`, which must throw an InvalidValueError for
  * invalid input. `words` describes the accepted values.
  */
-export function value<T>(words: string, schema: JsonSchema, parse: (written: unknown) => T): Type<T> {
+export function value<T>(words: string, schema: JsonSchema, parse: (written: unknown) => T): SchemaType<T> {
   return {
     words,
     schema,
     read: (node) => {
       const parsed = parse(node.value);
-      node.recordValue(shortText(node.value));
+      node.recordValue(formatValueForDisplay(node.value));
       return parsed;
     },
   };
 }
 
 /** Returns the type of a list of `type`. A single value counts as a list of one. */
-export function list<T>(type: Type<T>): Type<readonly T[]> {
+export function list<T>(type: SchemaType<T>): SchemaType<readonly T[]> {
   return {
     words: `${type.words}; or a list of these`,
     example: type.example,
@@ -116,28 +116,28 @@ export function list<T>(type: Type<T>): Type<readonly T[]> {
 }
 
 /** Returns the type that accepts one of `words`. */
-export function word<const W extends string>(...words: readonly W[]): Type<W> {
+export function word<const W extends string>(...words: readonly W[]): SchemaType<W> {
   return value(words.join(", "), { enum: words }, (written) => {
     if (words.includes(written as W)) return written as W;
     throw new InvalidValueError(
-      `${describeValue(written)} is not valid here; ${suggestion(String(written), words)}`,
+      `${describeValue(written)} is not valid here; ${spellingSuggestionText(String(written), words)}`,
     );
   });
 }
 
-export const flag: Type<boolean> = value("true or false", { type: "boolean" }, (written) => {
+export const flag: SchemaType<boolean> = value("true or false", { type: "boolean" }, (written) => {
   if (typeof written === "boolean") return written;
   throw new InvalidValueError(`${describeValue(written)} is not true or false`);
 });
 
 /** Returns the type of a number without a unit, from `min` to `max`. */
-export function number(min: number, max = 1_000_000): Type<number> {
+export function number(min: number, max = 1_000_000): SchemaType<number> {
   const schema = { type: "number", minimum: min, maximum: max };
   return value(`a number, ${min} or more`, schema, (written) => checked(written, min, max, false));
 }
 
 /** Returns the type of an integer from `min` to `max`. */
-export function count(min = 1, max = 1_000_000): Type<number> {
+export function count(min = 1, max = 1_000_000): SchemaType<number> {
   const words = `a whole number, ${min} or more`;
   return value(words, { type: "integer", minimum: min, maximum: max }, (written) =>
     checked(written, min, max, true),
@@ -161,7 +161,7 @@ function checked(written: unknown, min: number, max: number, isWhole: boolean): 
 }
 
 /** The schema of a single-line string of at most 500 characters. */
-export const text: Type<string> = value("a string", { type: "string" }, (written) => {
+export const text: SchemaType<string> = value("a string", { type: "string" }, (written) => {
   if (typeof written !== "string") throw new InvalidValueError(`${describeValue(written)} is not a string`);
   if (/\p{Cc}/u.test(written) || written.length > 500)
     throw new InvalidValueError("expected a single line of at most 500 characters");
@@ -170,10 +170,10 @@ export const text: Type<string> = value("a string", { type: "string" }, (written
 
 /** Returns the union of two types. `isFirst` decides from the value which type reads it. */
 export function either<A, B>(
-  first: Type<A>,
-  second: Type<B>,
+  first: SchemaType<A>,
+  second: SchemaType<B>,
   isFirst: (written: unknown) => boolean,
-): Type<A | B> {
+): SchemaType<A | B> {
   return {
     words: `${first.words}; or ${second.words}`,
     example: first.example ?? second.example,
@@ -219,11 +219,13 @@ export function toFlowYaml(written: unknown): string {
 }
 
 /** Formats a value on one line in scenario syntax, for display. A long list is replaced by its length. */
-export function shortText(written: unknown): string {
+export function formatValueForDisplay(written: unknown): string {
   if (Array.isArray(written)) {
-    return written.length > 20 ? `[${written.length} values]` : `[${written.map(shortText).join(", ")}]`;
+    return written.length > 20
+      ? `[${written.length} values]`
+      : `[${written.map(formatValueForDisplay).join(", ")}]`;
   }
   if (!isMap(written)) return String(written);
-  const pairs = Object.entries(written).map(([key, value]) => `${key}: ${shortText(value)}`);
+  const pairs = Object.entries(written).map(([key, value]) => `${key}: ${formatValueForDisplay(value)}`);
   return `{${pairs.join(", ")}}`;
 }

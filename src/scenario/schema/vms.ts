@@ -3,7 +3,7 @@
 import { matchesWildcard } from "../../text/wildcard.ts";
 import { isMap, mapValues } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
-import type { Type } from "./type.ts";
+import type { SchemaType } from "./type.ts";
 
 /** A real VM as the scenario key `vms` lists it. */
 export interface ListedVm {
@@ -41,7 +41,7 @@ const WORDS = "a list of VMs, each a name or a map with a name, a folder and tag
  * The schema type of the `vms` key, which lists the real VMs of each instance group. They are not settings,
  * so `quorate explain` does not list them.
  */
-export const vmsByGroup: Type<Readonly<Record<string, readonly ListedVm[]>>> = {
+export const vmsByGroup: SchemaType<Readonly<Record<string, readonly ListedVm[]>>> = {
   words: `a map from each instance group to ${WORDS}`,
   schema: {
     type: "object",

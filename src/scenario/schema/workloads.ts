@@ -5,15 +5,15 @@ import { assumed, type DefaultTree, mergeDefaults, sourced } from "../../catalog
 import { SOFTWARE_KINDS } from "../../catalog/stateful-software.ts";
 import { isMap } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
-import { failuresOf } from "./failures.ts";
+import { failureModesTypeFor } from "./failures.ts";
 import { type InstanceGroupSpec, PRIORITIES } from "./instances.ts";
-import { map, named } from "./maps.ts";
+import { map, mapOfNamedEntries } from "./maps.ts";
 import { instancePlaces } from "./places.ts";
 import { podAmount } from "./pod-amounts.ts";
 import { durationOrNever, size } from "./quantities.ts";
-import { type Name, name, names } from "./reference.ts";
+import { type NameAtPath, name, names } from "./reference.ts";
 import { storageTypeFor } from "./storage.ts";
-import { time } from "./time.ts";
+import { durationDistribution } from "./time.ts";
 import {
   count,
   either,
@@ -22,8 +22,8 @@ import {
   number,
   optional,
   required,
+  type SchemaType,
   setting,
-  type Type,
   text,
   type ValueOf,
   word,
@@ -39,7 +39,7 @@ const PRIORITY_STEP = 1000;
 const cores = number(0.001, 100_000);
 
 /** The type of a CPU request: a number of cores, or millicores as Kubernetes writes them. */
-const cpuRequest: Type<number> = {
+const cpuRequest: SchemaType<number> = {
   words: "a number of cores, or millicores such as 500m",
   schema: { anyOf: [cores.schema, { type: "string", pattern: "^\\d+m$" }] },
   read: (node) => {
@@ -50,7 +50,7 @@ const cpuRequest: Type<number> = {
 
 const priorityWord = word(...PRIORITIES);
 
-const priority: Type<number> = either(
+const priority: SchemaType<number> = either(
   count(-2_147_483_648, 2_147_483_647),
   {
     ...priorityWord,
@@ -77,9 +77,9 @@ const OWN_PODS = { among: undefined, perRevision: undefined };
 export type PodRuleSpec = ValueOf<typeof ruleMap>;
 
 /** An anti-affinity rule: its topology key and, optionally, which pods the rule counts. */
-type AntiAffinitySpec = Name & Partial<PodRuleSpec>;
+type AntiAffinitySpec = NameAtPath & Partial<PodRuleSpec>;
 
-const antiAffinity: Type<AntiAffinitySpec> = either(
+const antiAffinity: SchemaType<AntiAffinitySpec> = either(
   name,
   {
     ...ruleMap,
@@ -167,7 +167,7 @@ const settingsOn = ({ storage }: Platform) =>
     cpu: setting(cpuRequest, "CPU request per pod"),
     memory: setting(size, "memory request per pod"),
     resources: optional(
-      named(number(0, 1e18), "resources"),
+      mapOfNamedEntries(number(0, 1e18), "resources"),
       "counted resources that each pod requests: `resources: {gpu: 1}`",
     ),
     in: optional(
@@ -213,9 +213,16 @@ const settingsOn = ({ storage }: Platform) =>
       "time for which a pod stays on an unreachable node, or `never` to leave it there",
       sourced(300, "admission plugin DefaultTolerationSeconds"),
     ),
-    start: setting(time, "time from the creation of the containers until the pod is ready"),
-    stop: setting(time, "time that a pod takes to terminate", assumed("2s", "the process exits on SIGTERM")),
-    failures: setting(failuresOf("instance"), "failure modes of each replica, such as a container crash"),
+    start: setting(durationDistribution, "time from the creation of the containers until the pod is ready"),
+    stop: setting(
+      durationDistribution,
+      "time that a pod takes to terminate",
+      assumed("2s", "the process exits on SIGTERM"),
+    ),
+    failures: setting(
+      failureModesTypeFor("instance"),
+      "failure modes of each replica, such as a container crash",
+    ),
     storage: optional(
       storageTypeFor(storage),
       "gives each replica a volume; overrides the cluster's `storage`",
@@ -286,7 +293,7 @@ function checkKeys(node: ConfigNode, spec: WorkloadSpec): void {
  * Returns the schema type of a Kubernetes workload. A workload is parsed into an instance group in which the
  * VM-only settings have no effect.
  */
-export function workloadType(platform: Platform): Type<GroupSpec> {
+export function workloadType(platform: Platform): SchemaType<GroupSpec> {
   const settings = settingsOn(platform);
   return {
     ...settings,

@@ -2,14 +2,14 @@
  * Removes VMware's own appliances, such as vCenter, from a scenario that is translated to another platform.
  */
 
-import { applianceTest } from "../../catalog/appliances.ts";
+import { vmwareAppliancePredicate } from "../../catalog/appliances.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import { parseUnit } from "../../text/units.ts";
 import { MODEL_LIMITS } from "../compile/limits.ts";
 import { asMap, isMap, type RawMap, valueAt } from "../paths.ts";
 import { type ListedVm, parseListedVm } from "../schema/vms.ts";
-import { choiceName, entriesIn, type TranslationDraft } from "./draft.ts";
+import { choiceName, expandedEntriesIn, type TranslationDraft } from "./draft.ts";
 
 /**
  * Removes the VMware appliances from each vSphere cluster in `moved`, the list of clusters that change
@@ -17,20 +17,20 @@ import { choiceName, entriesIn, type TranslationDraft } from "./draft.ts";
  */
 export function removeVmwareAppliances(draft: TranslationDraft, moved: readonly [string, RawMap][]): void {
   const listed = asMap(draft.scenario.vms);
-  const isAppliance = applianceTest(
+  const isAppliance = vmwareAppliancePredicate(
     Object.values(listed)
       .flat()
       .flatMap((vm) => parseListedVm(vm) ?? []),
   );
   const left: string[] = [];
-  const nested = entriesIn(draft.scenario, "clusters").flatMap(([, cluster]) =>
-    entriesIn(cluster, "hosts").flatMap(([, { instances }]) => instances),
+  const nested = expandedEntriesIn(draft.scenario, "clusters").flatMap(([, cluster]) =>
+    expandedEntriesIn(cluster, "hosts").flatMap(([, { instances }]) => instances),
   );
   for (const [name, cluster] of moved.filter(([, { platform }]) => choiceName(platform) === "vsphere")) {
     // Record the built-in vCenter as removed too. It is not written in the scenario, but a script can name
     // it.
     for (const builtIn of ["vcenter", "vcenter-1"]) draft.rename(name, builtIn, null);
-    for (const [key, group] of entriesIn(cluster, "instances")) {
+    for (const [key, group] of expandedEntriesIn(cluster, "instances")) {
       const listKey = Object.hasOwn(listed, key) ? key : `${name}/${key}`;
       const vms = [listed[listKey] ?? []].flat().flatMap((vm) => parseListedVm(vm) ?? []);
       const isWhole = key === "vcenter" || (vms.length === 0 && isAppliance({ name: key }));
@@ -54,7 +54,7 @@ export function removeVmwareAppliances(draft: TranslationDraft, moved: readonly 
       draft.rename(name, key, null);
       delete asMap(cluster.instances)[key];
       delete listed[listKey];
-      if (entriesIn(cluster, "instances").length > 0 || draft.clusters.length === 1) continue;
+      if (expandedEntriesIn(cluster, "instances").length > 0 || draft.clusters.length === 1) continue;
       if (
         ["stopped", "templates", "placeholders"].some((kind) => {
           const total = valueAt(draft.scenario, ["exported", name, kind]);

@@ -1,15 +1,15 @@
 /** The working copy of a scenario that a translation edits in place, with notes on each change. */
 
 import type { Platform } from "../../catalog/platforms/platform.ts";
-import { PRODUCTION, type ProductionSetup } from "../../catalog/production.ts";
+import { PRODUCTION_SETUPS, type ProductionSetup } from "../../catalog/production.ts";
 import { applyOverrides } from "../load/overrides.ts";
 import { asMap, isMap, type RawMap } from "../paths.ts";
 import type { ListedVm } from "../schema/vms.ts";
 
-export const TRANSLATION_KINDS = ["translated", "dropped", "assumed"] as const;
+export const TRANSLATION_NOTE_KINDS = ["translated", "dropped", "assumed"] as const;
 
 export interface TranslationNote {
-  readonly kind: (typeof TRANSLATION_KINDS)[number];
+  readonly kind: (typeof TRANSLATION_NOTE_KINDS)[number];
   /** The note, as a complete sentence for the user. */
   readonly text: string;
 }
@@ -29,17 +29,19 @@ export class TranslationDraft {
   constructor(base: RawMap, target: Platform) {
     this.scenario = applyOverrides(base, {});
     this.target = target;
-    this.setup = PRODUCTION[target.name];
+    this.setup = PRODUCTION_SETUPS[target.name];
   }
 
   /** The clusters that run VMs on physical hosts. */
   get clusters(): [name: string, cluster: RawMap][] {
-    return entriesIn(this.scenario, "clusters").filter(([, cluster]) => {
+    return expandedEntriesIn(this.scenario, "clusters").filter(([, cluster]) => {
       const platform = choiceName(cluster.platform);
-      const isPhysical = entriesIn(cluster, "hosts").every(([, group]) => group.instances === undefined);
+      const isPhysical = expandedEntriesIn(cluster, "hosts").every(
+        ([, group]) => group.instances === undefined,
+      );
       return (
         isPhysical &&
-        (Object.hasOwn(PRODUCTION, platform) || (platform === "plain" && isMap(cluster.instances)))
+        (Object.hasOwn(PRODUCTION_SETUPS, platform) || (platform === "plain" && isMap(cluster.instances)))
       );
     });
   }
@@ -61,7 +63,7 @@ export class TranslationDraft {
  * Returns the named entries of `owner[key]` that are maps. It first expands each bare count in place, so that
  * `esx: 4` becomes `esx: {count: 4}`.
  */
-export function entriesIn(owner: RawMap, key: string): [string, RawMap][] {
+export function expandedEntriesIn(owner: RawMap, key: string): [string, RawMap][] {
   const entries = asMap(owner[key]);
   for (const [name, count] of Object.entries(entries))
     if (typeof count === "number") entries[name] = { count };

@@ -3,7 +3,7 @@
 import { platformOverhead } from "../../catalog/production.ts";
 import { parseUnit } from "../../text/units.ts";
 import { asMap, valueAt } from "../paths.ts";
-import { choiceName, entriesIn, type TranslationDraft } from "./draft.ts";
+import { choiceName, expandedEntriesIn, type TranslationDraft } from "./draft.ts";
 
 const GIB = 2 ** 30;
 
@@ -16,13 +16,13 @@ export function reserveOverheads(draft: TranslationDraft, compact: readonly stri
   for (const [name, cluster] of draft.clusters.filter(
     ([, { platform }]) => choiceName(platform) === target.name,
   )) {
-    const instances = entriesIn(cluster, "instances").map(([, group]) => group);
+    const instances = expandedEntriesIn(cluster, "instances").map(([, group]) => group);
     const usual = cluster.storage ?? valueAt(target.cluster, ["storage", "value"]);
     const datastores = [usual, ...instances.map(({ storage }) => storage)]
       .map(choiceName)
       .map((each) => (each === "replicated" ? Object.keys(setup.datastores)[0] : each));
     let mostCores = 0;
-    for (const [key, group] of entriesIn(cluster, "hosts")) {
+    for (const [key, group] of expandedEntriesIn(cluster, "hosts")) {
       const [cpu, size] = ["cpu", "memory"].map(
         (kind) => group[kind] ?? valueAt(target.hosts, [kind, "value"]),
       );
@@ -42,14 +42,14 @@ export function reserveOverheads(draft: TranslationDraft, compact: readonly stri
         `On a host with ${cpu} cores and ${size}, the platform uses ${reserved.cpu} ${reserved.cpu === 1 ? "core" : "cores"} and ${reserved.memory}.`,
       );
     }
-    for (const [key, group] of entriesIn(cluster, "instances").filter(
+    for (const [key, group] of expandedEntriesIn(cluster, "instances").filter(
       ([, { cpu }]) => mostCores > 0 && Number(cpu) > mostCores,
     )) {
       // A real VM can use every hardware thread, but a simulated VM cannot have more vCPUs than its host has
       // unreserved cores. Shrink a VM to fit if it has at most twice that many vCPUs.
       if (Number(group.cpu) > 2 * mostCores) continue;
-      const nodes = entriesIn(draft.scenario, "clusters")
-        .flatMap(([, other]) => entriesIn(other, "hosts"))
+      const nodes = expandedEntriesIn(draft.scenario, "clusters")
+        .flatMap(([, other]) => expandedEntriesIn(other, "hosts"))
         .flatMap(([, node]) =>
           Number(node.cpu) > mostCores && JSON.stringify(node.instances)?.includes(key) ? [node] : [],
         );

@@ -1,10 +1,10 @@
 /** Turns the settings of a cluster into their equivalents on the target platform. */
 
-import { ALL_PLATFORMS, PLATFORMS } from "../../catalog/platforms/index.ts";
+import { ALL_PLATFORMS, MACHINE_PLATFORMS } from "../../catalog/platforms/index.ts";
 import type { Platform } from "../../catalog/platforms/platform.ts";
-import { PRODUCTION } from "../../catalog/production.ts";
+import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
 import { asMap, isMap, type RawMap, valueAt } from "../paths.ts";
-import { choiceName, choiceSettings, entriesIn, type TranslationDraft } from "./draft.ts";
+import { choiceName, choiceSettings, expandedEntriesIn, type TranslationDraft } from "./draft.ts";
 
 const DISTRIBUTED = ["vsan", "ceph", "longhorn", "aos"];
 
@@ -22,9 +22,9 @@ const LOST = {
 
 export function translateSettings(draft: TranslationDraft, cluster: RawMap): void {
   const { target, setup } = draft;
-  const source = PLATFORMS.find(({ name }) => name === choiceName(cluster.platform));
+  const source = MACHINE_PLATFORMS.find(({ name }) => name === choiceName(cluster.platform));
   const options = choiceSettings(cluster.platform);
-  const watchdogs = Object.entries(PRODUCTION[source?.name ?? ""]?.watchdog ?? {});
+  const watchdogs = Object.entries(PRODUCTION_SETUPS[source?.name ?? ""]?.watchdog ?? {});
   const isMonitored =
     choiceSettings(cluster.recovery).monitoring === true ||
     watchdogs.some(([key, on]) => options[key] === on);
@@ -56,7 +56,7 @@ export function translateSettings(draft: TranslationDraft, cluster: RawMap): voi
     cluster.storage ?? valueAt(source?.cluster, ["storage", "value"]) ?? "shared",
   );
   cluster.eviction = "migrate";
-  const threads = entriesIn(cluster, "hosts").flatMap(([key, group]) =>
+  const threads = expandedEntriesIn(cluster, "hosts").flatMap(([key, group]) =>
     key === "controllers" ? [] : Number(group.threadsPerCore ?? 1) || 1,
   );
   cluster.overcommit = {
@@ -73,8 +73,8 @@ export function translateSettings(draft: TranslationDraft, cluster: RawMap): voi
     if (cluster[key] !== undefined) draft.note("dropped", `${subject} dropped.`);
     delete cluster[key];
   }
-  for (const [, group] of entriesIn(cluster, "hosts")) delete group.reserved;
-  for (const [, group] of entriesIn(cluster, "instances")) translateGroup(draft, group, source);
+  for (const [, group] of expandedEntriesIn(cluster, "hosts")) delete group.reserved;
+  for (const [, group] of expandedEntriesIn(cluster, "instances")) translateGroup(draft, group, source);
 }
 
 function translateGroup(draft: TranslationDraft, group: RawMap, source?: Platform): void {

@@ -1,9 +1,9 @@
 /** Implements the key `translate` of a variant, which moves a scenario to another platform. */
 
-import { PLATFORMS } from "../../catalog/platforms/index.ts";
-import { PRODUCTION } from "../../catalog/production.ts";
-import { suggestion } from "../../text/nearest.ts";
-import { type Source, scenarioError } from "../load/problems.ts";
+import { MACHINE_PLATFORMS } from "../../catalog/platforms/index.ts";
+import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
+import { spellingSuggestionText } from "../../text/nearest.ts";
+import { type ScenarioSource, scenarioError } from "../load/problems.ts";
 import { isMap, type KeyPath, pathText, type RawMap, valueAt } from "../paths.ts";
 import { describeValue } from "../schema/type.ts";
 import { removeVmwareAppliances } from "./appliances.ts";
@@ -13,9 +13,9 @@ import { reserveOverheads } from "./overheads.ts";
 import { updateReferences } from "./references.ts";
 import { translateSettings } from "./settings.ts";
 
-export const TRANSLATE = "translate";
+export const TRANSLATE_KEY = "translate";
 
-export interface Translated {
+export interface TranslatedScenario {
   readonly written: RawMap;
   readonly notes?: readonly TranslationNote[];
 }
@@ -24,18 +24,20 @@ export interface Translated {
  * Translates `base` to the platform that the `translate` key of `changes` names, if it has that key, and then
  * applies the other changes. Throws a ScenarioError if the translation is impossible.
  */
-export function withTranslation(
-  source: Source,
+export function applyWithTranslation(
+  source: ScenarioSource,
   base: RawMap,
-  { [TRANSLATE]: name, ...changes }: Readonly<RawMap>,
+  { [TRANSLATE_KEY]: name, ...changes }: Readonly<RawMap>,
   apply: (written: RawMap, changes: RawMap) => RawMap,
-): Translated {
+): TranslatedScenario {
   if (name === undefined || name === null) return { written: apply(base, changes) };
-  const refusal = (message: string): Error => scenarioError(source, [{ path: [TRANSLATE], message }]);
-  const target = PLATFORMS.find((platform) => platform.name === name && Object.hasOwn(PRODUCTION, name));
+  const refusal = (message: string): Error => scenarioError(source, [{ path: [TRANSLATE_KEY], message }]);
+  const target = MACHINE_PLATFORMS.find(
+    (platform) => platform.name === name && Object.hasOwn(PRODUCTION_SETUPS, name),
+  );
   if (target === undefined)
     throw refusal(
-      `cannot translate to ${describeValue(name)}; ${suggestion(String(name), Object.keys(PRODUCTION))}`,
+      `cannot translate to ${describeValue(name)}; ${spellingSuggestionText(String(name), Object.keys(PRODUCTION_SETUPS))}`,
     );
   const draft = new TranslationDraft(base, target);
   if (draft.clusters.length === 0) throw refusal("no cluster runs VMs on physical hosts; remove this key");
@@ -63,9 +65,9 @@ export function withTranslation(
 export function translationHint(base: RawMap, changes: Readonly<RawMap>, path: KeyPath): string | undefined {
   const key = [...path.slice(0, 2), "platform"];
   const platform = choiceName(changes[pathText(key)]);
-  const isMoved = Object.hasOwn(PRODUCTION, platform) && choiceName(valueAt(base, key)) !== platform;
+  const isMoved = Object.hasOwn(PRODUCTION_SETUPS, platform) && choiceName(valueAt(base, key)) !== platform;
   const isInherited = !Object.hasOwn(changes, pathText(path));
   return isMoved && isInherited && /^(recovery|rebalancing|storage|instances)$/.test(String(path.at(-1)))
-    ? `To convert every setting, replace the change of platform with "${TRANSLATE}: ${platform}"`
+    ? `To convert every setting, replace the change of platform with "${TRANSLATE_KEY}: ${platform}"`
     : undefined;
 }

@@ -3,7 +3,7 @@
  * parameter (`{unknown: ...}`).
  */
 
-import { SITE_FACTORS } from "../../catalog/plausible-ranges.ts";
+import { SITE_WIDE_ERROR_FACTORS } from "../../catalog/plausible-ranges.ts";
 import { StateArrays } from "../../kernel/arrays.ts";
 import { Streams } from "../../kernel/streams.ts";
 import {
@@ -11,7 +11,7 @@ import {
   STRATA_PER_ASSUMPTION,
   stratifiedSample,
 } from "../../statistics/uncertainty/plausible-range.ts";
-import { errorQuantiles } from "./range.ts";
+import { errorQuantileFunction } from "./range.ts";
 
 const strataByRange = new Map<string, Float64Array>();
 const samplesByAssumption = new Map<string, Float64Array>();
@@ -20,11 +20,11 @@ const samplesByAssumption = new Map<string, Float64Array>();
  * Samples the factors by which an assumed value may be wrong. The samples depend on the assumption's index
  * and range, but not on the run's seed.
  */
-export const sampledErrors: ErrorSampler = ({ assumption, errorFactor, isRate }) => {
+export const sampleAssumptionErrors: ErrorSampler = ({ assumption, errorFactor, isRate }) => {
   const range = `${isRate} ${errorFactor}`;
   return cached(samplesByAssumption, `${assumption} ${range}`, () => {
     const strata = cached(strataByRange, range, () => {
-      const at = errorQuantiles(errorFactor, isRate);
+      const at = errorQuantileFunction(errorFactor, isRate);
       return Float64Array.from({ length: STRATA_PER_ASSUMPTION }, (_, stratum) =>
         at((stratum + 0.5) / STRATA_PER_ASSUMPTION),
       );
@@ -40,12 +40,14 @@ export const sampledErrors: ErrorSampler = ({ assumption, errorFactor, isRate })
  * the whole site. All rates and probabilities share one site factor, and all durations share another. A
  * calibrated value gets no site factor.
  */
-export const sampledSiteErrors: ErrorSampler = (value) => {
-  if (value.isCalibrated) return sampledErrors(value);
+export const sampleErrorsWithSiteFactor: ErrorSampler = (value) => {
+  if (value.isCalibrated) return sampleAssumptionErrors(value);
   const isFrequency = value.isRate || value.chance !== undefined;
-  const [assumption, errorFactor] = isFrequency ? [-1, SITE_FACTORS.rates] : [-2, SITE_FACTORS.times];
-  const shared = sampledErrors({ name: "site", assumption, errorFactor, isRate: false });
-  return sampledErrors(value).map((error, i) => error * shared[i]);
+  const [assumption, errorFactor] = isFrequency
+    ? [-1, SITE_WIDE_ERROR_FACTORS.rates]
+    : [-2, SITE_WIDE_ERROR_FACTORS.times];
+  const shared = sampleAssumptionErrors({ name: "site", assumption, errorFactor, isRate: false });
+  return sampleAssumptionErrors(value).map((error, i) => error * shared[i]);
 };
 
 function cached(cache: Map<string, Float64Array>, key: string, compute: () => Float64Array): Float64Array {

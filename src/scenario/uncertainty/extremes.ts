@@ -3,7 +3,7 @@
  * parameters.
  */
 import { MIN_QUANTILE_LEVEL } from "../../model/uncertainty/uncertain-parameters.ts";
-import { type Resolved, readScenario } from "../load/load.ts";
+import { type ResolvedScenario, readScenario } from "../load/load.ts";
 import { ScenarioError } from "../load/problems.ts";
 import { type QuantileChooser, valueAtQuantile } from "./ranges.ts";
 
@@ -20,8 +20,8 @@ const ENDS = [MIN_QUANTILE_LEVEL, 1 - MIN_QUANTILE_LEVEL];
  * two mixed combinations.
  */
 export function checkUncertainExtremes(
-  { ranges, asWritten }: Resolved,
-  check: (sample: Resolved) => void,
+  { ranges, asWritten }: ResolvedScenario,
+  check: (sample: ResolvedScenario) => void,
 ): void {
   const inputs = [...new Set(ranges.map(({ input }) => input))];
   const bits = 32 - Math.clz32(inputs.length - 1);

@@ -11,8 +11,8 @@ import type { KeyPath } from "../paths.ts";
 import { InvalidValueError } from "../schema/config-node.ts";
 
 /** The probability that an uncertain parameter lies within its stated range. */
-export const WITHIN_RANGE = 0.9;
-const TAIL = (1 - WITHIN_RANGE) / 2;
+export const RANGE_PROBABILITY = 0.9;
+const TAIL = (1 - RANGE_PROBABILITY) / 2;
 
 /** The distribution of an uncertain parameter. */
 export interface UncertainRange {
@@ -29,7 +29,7 @@ export interface UncertainRange {
  * The maximum ratio between the bounds of a range. With a wider range, a single parameter sample would
  * dominate the results.
  */
-export const RATIO_MAX = 1000;
+export const RANGE_RATIO_MAX = 1000;
 
 const DIMENSIONS: readonly Dimension[] = ["duration", "percentage", "eventRate", "bandwidth", "timePerSize"];
 const RANGE = /^\s*(\d.*?)\s*\.\.\s*(\d+(?:\.\d+)?(?:e[+-]?\d+)?)(.*?)\s*$/;
@@ -48,9 +48,9 @@ export function parseRange(written: unknown, path: KeyPath): UncertainRange {
   const { least, most, unit, dimension } = endsOf(from, number, rest, path);
   if (!(least < most))
     throw new InvalidValueError(`${from} is not less than ${number}${rest}; put the lower bound first`);
-  if (most > RATIO_MAX * least)
+  if (most > RANGE_RATIO_MAX * least)
     throw new InvalidValueError(
-      `the bounds can differ by a factor of at most ${RATIO_MAX}; narrow the range, for example to ${digits(most / RATIO_MAX)}${unit}..${digits(most)}${unit}`,
+      `the bounds can differ by a factor of at most ${RANGE_RATIO_MAX}; narrow the range, for example to ${digits(most / RANGE_RATIO_MAX)}${unit}..${digits(most)}${unit}`,
     );
   if (dimension === "percentage" && most >= 100)
     throw new InvalidValueError(
@@ -64,7 +64,7 @@ export function parseRange(written: unknown, path: KeyPath): UncertainRange {
  * Returns the quantile function of an assumed value's multiplicative error. The error lies between 1 /
  * `errorFactor` and `errorFactor` with 90% probability.
  */
-export function errorQuantiles(errorFactor: number, isRate: boolean): (level: number) => number {
+export function errorQuantileFunction(errorFactor: number, isRate: boolean): (level: number) => number {
   return (isRate ? gamma : lognormal)(1 / errorFactor, errorFactor);
 }
 

@@ -4,7 +4,7 @@
  * schema types. An uncertain percentage that is used as a map key is written `unknown 5%..20%: rack`.
  */
 
-import { locate, type Source } from "../load/problems.ts";
+import { locateDiagnostic, type ScenarioSource } from "../load/problems.ts";
 import { isMap, type KeyPath, pathText, type RawMap } from "../paths.ts";
 import { type Diagnostic, InvalidValueError } from "../schema/config-node.ts";
 import { parseRange, type UncertainRange } from "./range.ts";
@@ -32,7 +32,7 @@ const BY_NAME = ["failures", "domains", "hosts", "instances", "people", "service
  * at the quantile that `levelOf` returns. Returns the new scenario, the parameters found, and any problems
  * with them.
  */
-export function substituteRanges(written: RawMap, source: Source, levelOf: QuantileChooser) {
+export function substituteRanges(written: RawMap, source: ScenarioSource, levelOf: QuantileChooser) {
   const ranges: WrittenRange[] = [];
   const diagnostics: Diagnostic[] = [];
   const inputs = new Map<string, string>();
@@ -44,7 +44,7 @@ export function substituteRanges(written: RawMap, source: Source, levelOf: Quant
         );
       // Identify the parameter by its position in the file, so that all YAML aliases of one range count as a
       // single parameter.
-      const { file, line, column } = locate(source, { path: place, message: "" });
+      const { file, line, column } = locateDiagnostic(source, { path: place, message: "" });
       const spot = `${file}:${line}:${column} ${text}`;
       const input = inputs.get(spot) ?? pathText(name);
       inputs.set(spot, input);

@@ -9,7 +9,7 @@ import type { WrittenRange } from "./ranges.ts";
  * parameters (`ranges`) scales that rate. The confidence intervals already cover the uncertainty of such a
  * rate.
  */
-export function withoutReplacedRanges(
+export function withoutDoubleCountedRanges(
   values: readonly ExplainedValue[],
   ranges: readonly WrittenRange[],
 ): readonly ExplainedValue[] {

@@ -1,11 +1,11 @@
 /**
  * The Anderson-Darling and Kolmogorov-Smirnov goodness-of-fit statistics, extended to right-censored data.
  */
-import type { Family, Point } from "./family.ts";
-import { countOf, type Lifetimes } from "./lifetimes.ts";
+import type { DistributionFamily, ParameterPoint } from "./family.ts";
+import { type Lifetimes, lifetimeCount } from "./lifetimes.ts";
 
 /** Measures of the distance between the observed and the fitted survival curve. */
-export interface Discrepancy {
+export interface FitDiscrepancy {
   /** The Anderson-Darling statistic A^2. */
   readonly statistic: number;
   /** The Kolmogorov-Smirnov statistic D: the largest difference between the two curves, from 0 to 1. */
@@ -31,11 +31,15 @@ const EDGE = 1e-15;
  * M. A. Stephens (Biometrika 63 (1976) 291-298). With censoring at many times, dividing by F (1 - F) / n
  * instead of V would let the last few failures dominate.
  */
-export function discrepancy(data: Lifetimes, family: Family, point: Point): Discrepancy {
+export function discrepancy(
+  data: Lifetimes,
+  family: DistributionFamily,
+  point: ParameterPoint,
+): FitDiscrepancy {
   const { ended, censored } = data;
   const fittedEnded = family.logSurvival(data.logEnded, point);
   const fittedCensored = family.logSurvival(data.logCensored, point);
-  const n = countOf(data);
+  const n = lifetimeCount(data);
   let total = 0;
   let distance = 0;
   let survival = 1;
@@ -65,7 +69,7 @@ export function discrepancy(data: Lifetimes, family: Family, point: Point): Disc
     }
     distance = Math.max(distance, Math.abs(survival - 1 / s));
   }
-  if (survival === 0) total += uncensored * tailIntegral(s - variance * uncensored, s);
+  if (survival === 0) total += uncensored * andersonDarlingTail(s - variance * uncensored, s);
   return { statistic: n * total, distance };
 }
 
@@ -87,6 +91,6 @@ function segmentIntegral(survival: number, origin: number, from: number, to: num
  * Returns the integral of 1 / (s^2 (s - origin)) ds from `from` to infinity. It is the part of the
  * Anderson-Darling statistic in which the empirical survival function is 0.
  */
-export function tailIntegral(origin: number, from: number): number {
+export function andersonDarlingTail(origin: number, from: number): number {
   return -(Math.log1p(-origin / from) / origin + 1 / from) / origin;
 }

@@ -2,7 +2,7 @@
  * Condenses a large sample by two-point Gaussian quadrature, so that the cost of evaluating its likelihood
  * does not depend on its size.
  */
-import type { Family, Point } from "./family.ts";
+import type { DistributionFamily, ParameterPoint } from "./family.ts";
 import type { Lifetimes } from "./lifetimes.ts";
 
 /**
@@ -15,7 +15,7 @@ interface Nodes {
 }
 
 /**
- * The number of bins per `Family.logTimeScale`. The relative error of a bin's terms in the log-likelihood is
+ * The number of bins per `DistributionFamily.logTimeScale`. The relative error of a bin's terms in the log-likelihood is
  * about (1 / BINS_PER_SCALE)^4 / 4320 = 6e-8, and most of it cancels in a likelihood ratio.
  */
 const BINS_PER_SCALE = 8;
@@ -27,7 +27,11 @@ const BINS_PER_SCALE = 8;
 const FEW_FAILURES = 20;
 
 /** Returns a fast approximation of the log-likelihood of `data` that holds near `estimate`. */
-export function condensedLikelihood(family: Family, data: Lifetimes, estimate: Point): (at: Point) => number {
+export function condensedLikelihood(
+  family: DistributionFamily,
+  data: Lifetimes,
+  estimate: ParameterPoint,
+): (at: ParameterPoint) => number {
   const width =
     (family.logTimeScale(estimate) / BINS_PER_SCALE) * Math.min(1, data.ended.length / FEW_FAILURES);
   const ended = condense(data.logEnded, width);

@@ -1,11 +1,11 @@
-import type { Family } from "./family.ts";
+import type { DistributionFamily } from "./family.ts";
 import { totalTime } from "./lifetimes.ts";
 
 /**
  * The exponential distribution, P(T > t) = exp(-t / mean). The maximum likelihood estimate of the mean is the
  * total observed time divided by the number of failures.
  */
-export const exponential: Family = {
+export const exponential: DistributionFamily = {
   name: "exponential",
   parameters: 1,
   logDensity: (logTimes, { location }) => logTimes.map((time) => -location - Math.exp(time - location)),

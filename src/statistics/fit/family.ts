@@ -14,16 +14,16 @@ export type FamilyName = "exponential" | "weibull" | "lognormal" | "gamma";
  * | lognormal | log sigma | log median |
  * | gamma | log shape | log scale |
  */
-export interface Point {
+export interface ParameterPoint {
   readonly spread: number;
   readonly location: number;
 }
 
 /** A family of lifetime distributions, as the pure functions needed for maximum likelihood fitting. */
-export interface Family {
+export interface DistributionFamily {
   readonly name: FamilyName;
   /**
-   * The number of free parameters of the distribution family. A one-parameter family ignores `Point.spread`,
+   * The number of free parameters of the distribution family. A one-parameter family ignores `ParameterPoint.spread`,
    * the shape coordinate.
    */
   readonly parameters: 1 | 2;
@@ -31,17 +31,17 @@ export interface Family {
    * Returns the log density at each time, given the logarithms of the times. It is the density of the
    * lifetime T, not of log(T), so the result depends on the time unit.
    */
-  logDensity(logTimes: Float64Array, point: Point): Float64Array;
+  logDensity(logTimes: Float64Array, point: ParameterPoint): Float64Array;
   /**
    * Returns the maximum likelihood estimate, or undefined if none is found. `start` is an optional initial
    * guess near the maximum. The caller must ensure that the likelihood is bounded; see `hasBoundedLikelihood`
    * in fit.ts.
    */
-  maximize(data: Lifetimes, start?: Point): Point | undefined;
+  maximize(data: Lifetimes, start?: ParameterPoint): ParameterPoint | undefined;
   /** Returns log P(T > t) for each time t, given the logarithms of the times. */
-  logSurvival(logTimes: Float64Array, point: Point): Float64Array;
+  logSurvival(logTimes: Float64Array, point: ParameterPoint): Float64Array;
   /** Returns the distance in log time over which the shape of the density changes appreciably. */
-  logTimeScale(point: Point): number;
+  logTimeScale(point: ParameterPoint): number;
   /** Returns the logarithm of the distribution's mean. */
-  logMean(point: Point): number;
+  logMean(point: ParameterPoint): number;
 }

@@ -6,22 +6,22 @@ import { checkConfidence, type Interval } from "../interval.ts";
 import { sum } from "../sum.ts";
 import { condensedLikelihood } from "./condensed.ts";
 import { exponential } from "./exponential.ts";
-import type { Family, FamilyName, Point } from "./family.ts";
+import type { DistributionFamily, FamilyName, ParameterPoint } from "./family.ts";
 import { gamma } from "./gamma.ts";
-import { type Lifetimes, longestOf } from "./lifetimes.ts";
+import { type Lifetimes, longestLifetime } from "./lifetimes.ts";
 import { lognormal } from "./lognormal.ts";
-import { type Limits, likelihoodLimits, profileLimits } from "./profile.ts";
+import { type ConfidenceLimits, likelihoodLimits, profileLimits } from "./profile.ts";
 import { weibull } from "./weibull.ts";
 
-export const FAMILIES: readonly Family[] = [exponential, weibull, lognormal, gamma];
+export const DISTRIBUTION_FAMILIES: readonly DistributionFamily[] = [exponential, weibull, lognormal, gamma];
 
 /**
  * One distribution family fitted to a sample of lifetimes, with confidence intervals for its parameters and
  * its mean.
  */
 export interface Fit {
-  readonly family: Family;
-  readonly point: Point;
+  readonly family: DistributionFamily;
+  readonly point: ParameterPoint;
   /** The shape parameter, or sigma for a lognormal distribution. It is undefined for the exponential. */
   readonly spread: Interval | undefined;
   /**
@@ -45,7 +45,7 @@ export interface Fit {
   readonly weight: number;
 }
 
-export interface Fits {
+export interface RankedFits {
   /** The successful fits, in ascending order of AIC. */
   readonly fits: readonly Fit[];
   /** The distribution families that have no maximum likelihood estimate for the data. */
@@ -61,16 +61,16 @@ const EQUAL = 1e-6;
  * Fits every distribution family that has an estimate for `data`. There are no fits if all lifetimes are
  * censored.
  */
-export function fitFamilies(data: Lifetimes, confidence: number): Fits {
+export function fitFamilies(data: Lifetimes, confidence: number): RankedFits {
   checkConfidence(confidence);
-  const unweighted = FAMILIES.flatMap((family) => fitFamily(family, data, confidence) ?? []);
+  const unweighted = DISTRIBUTION_FAMILIES.flatMap((family) => fitFamily(family, data, confidence) ?? []);
   const least = Math.min(...unweighted.map(({ aic }) => aic));
   const likelihood = ({ aic }: { aic: number }) => Math.exp((least - aic) / 2);
   const total = unweighted.reduce((sum, fit) => sum + likelihood(fit), 0);
   const fits = unweighted
     .map((fit): Fit => ({ ...fit, weight: likelihood(fit) / total }))
     .sort((a, b) => a.aic - b.aic);
-  const failed = FAMILIES.filter((family) => !fits.some((fit) => fit.family === family));
+  const failed = DISTRIBUTION_FAMILIES.filter((family) => !fits.some((fit) => fit.family === family));
   return { fits, failed: failed.map(({ name }) => name) };
 }
 
@@ -81,11 +81,15 @@ export function fitFamilies(data: Lifetimes, confidence: number): Fits {
  */
 export function hasBoundedLikelihood(data: Lifetimes): boolean {
   const { ended } = data;
-  return ended.length > 0 && ended[0] < longestOf(data) * (1 - EQUAL);
+  return ended.length > 0 && ended[0] < longestLifetime(data) * (1 - EQUAL);
 }
 
 /** Returns the maximum likelihood estimate of the family's parameters, or undefined if `data` has none. */
-export function maximumLikelihood(family: Family, data: Lifetimes, start?: Point): Point | undefined {
+export function maximumLikelihood(
+  family: DistributionFamily,
+  data: Lifetimes,
+  start?: ParameterPoint,
+): ParameterPoint | undefined {
   if (data.ended.length === 0 || (family.parameters === 2 && !hasBoundedLikelihood(data))) return undefined;
   return family.maximize(data, start);
 }
@@ -95,7 +99,7 @@ export function maximumLikelihood(family: Family, data: Lifetimes, start?: Point
  * undefined if no maximum of the likelihood is found.
  */
 export function fitFamily(
-  family: Family,
+  family: DistributionFamily,
   data: Lifetimes,
   confidence: number,
 ): Omit<Fit, "weight"> | undefined {
@@ -127,16 +131,20 @@ export function fittedMeanInterval({ family, point }: Fit, data: Lifetimes, conf
 
 /** Returns functions that compute the interval of each parameter, given the maximum likelihood `point`. */
 function intervalsAround(
-  family: Family,
+  family: DistributionFamily,
   data: Lifetimes,
-  point: Point,
+  point: ParameterPoint,
   confidence: number,
 ): Record<"spread" | "location" | "mean", () => Interval> {
   const { spread, location } = point;
   const likelihoodAt = condensedLikelihood(family, data, point);
   const step = 1 / Math.sqrt(data.ended.length);
-  const interval = (value: number, other: number, at: (value: number, other: number) => Point): Interval => {
-    const limits: Limits =
+  const interval = (
+    value: number,
+    other: number,
+    at: (value: number, other: number) => ParameterPoint,
+  ): Interval => {
+    const limits: ConfidenceLimits =
       family.parameters === 1
         ? likelihoodLimits((coordinate) => likelihoodAt(at(coordinate, other)), value, step, confidence)
         : profileLimits(

@@ -2,8 +2,8 @@
 import { logUpperGamma } from "../numerics/incomplete-gamma.ts";
 import { digamma, logGamma, trigamma } from "../numerics/special-functions.ts";
 import { sum } from "../sum.ts";
-import type { Family, Point } from "./family.ts";
-import { countOf, type Lifetimes, totalTime } from "./lifetimes.ts";
+import type { DistributionFamily, ParameterPoint } from "./family.ts";
+import { type Lifetimes, lifetimeCount, totalTime } from "./lifetimes.ts";
 import { type Derivatives, maximizeNewton } from "./newton.ts";
 
 /** Newton's method stops when its next step would improve the log-likelihood by less than this. */
@@ -24,7 +24,7 @@ const LOG_SHAPE_MAX = Math.log(1e5);
  * likelihood is maximized over log shape and log mean, which are orthogonal without censoring and nearly so
  * with it.
  */
-export const gamma: Family = {
+export const gamma: DistributionFamily = {
   name: "gamma",
   parameters: 2,
   logDensity: (logTimes, { spread, location }) => {
@@ -59,11 +59,11 @@ export const gamma: Family = {
  * Returns the starting point for Newton's method. Without censoring, it is the approximation of T. Minka,
  * "Estimating a Gamma distribution" (2002), accurate to 1.5 %. With censoring, it is the exponential fit.
  */
-function firstGuess(data: Lifetimes): Point {
+function firstGuess(data: Lifetimes): ParameterPoint {
   const { ended, logEnded, censored } = data;
   const logMean = Math.log(totalTime(data) / ended.length);
   if (censored.length > 0) return { spread: 0, location: logMean };
-  const gap = logMean - sum(logEnded) / countOf(data);
+  const gap = logMean - sum(logEnded) / lifetimeCount(data);
   const shape = (3 - gap + Math.sqrt((gap - 3) * (gap - 3) + 24 * gap)) / (12 * gap);
   const spread = Math.min(Math.log(shape), LOG_SHAPE_MAX);
   return { spread, location: logMean - spread };

@@ -1,20 +1,20 @@
 /** The Anderson-Darling goodness-of-fit test, with p-values from a parametric bootstrap. */
-import { type Discrepancy, discrepancy } from "./anderson-darling.ts";
+import { discrepancy, type FitDiscrepancy } from "./anderson-darling.ts";
 import { type CensoringTimes, censoringTimes, drawCensoring } from "./censoring.ts";
-import type { Family, Point } from "./family.ts";
+import type { DistributionFamily, ParameterPoint } from "./family.ts";
 import { maximumLikelihood } from "./fit.ts";
 import { GroupedBootstrap } from "./grouped-bootstrap.ts";
-import { countOf, type Lifetimes, lifetimes } from "./lifetimes.ts";
+import { type Lifetimes, lifetimeCount, lifetimes } from "./lifetimes.ts";
 
 /** The source of random numbers for one bootstrap sample. */
-export interface SimulationDraws {
+export interface BootstrapDraws {
   /** Draws a lifetime from the fitted distribution. */
   lifetime(): number;
   /** Draws a uniform variate strictly between 0 and 1. */
   uniform(): number;
 }
 
-export interface GoodnessOfFit extends Discrepancy {
+export interface GoodnessOfFit extends FitDiscrepancy {
   /**
    * The bootstrap p-value of the Anderson-Darling statistic: (samples at least as large + 1) / (samples + 1).
    * It is NaN if most bootstrap samples could not be fitted.
@@ -39,13 +39,13 @@ const UNGROUPED_MAX = 200;
  */
 export function goodnessOfFit(
   data: Lifetimes,
-  family: Family,
-  point: Point,
+  family: DistributionFamily,
+  point: ParameterPoint,
   simulations: number,
-  drawsOf: (simulation: number) => SimulationDraws,
+  drawsOf: (simulation: number) => BootstrapDraws,
 ): GoodnessOfFit {
   const observed = discrepancy(data, family, point);
-  const bootstrap = countOf(data) > UNGROUPED_MAX ? groupedBootstrap : ungroupedBootstrap;
+  const bootstrap = lifetimeCount(data) > UNGROUPED_MAX ? groupedBootstrap : ungroupedBootstrap;
   const statisticOf = bootstrap(data, family, point, drawsOf);
   let done = 0;
   let larger = 0;
@@ -71,9 +71,9 @@ type BootstrapStatistic = (simulation: number) => number | undefined;
  */
 function groupedBootstrap(
   data: Lifetimes,
-  family: Family,
-  point: Point,
-  drawsOf: (simulation: number) => SimulationDraws,
+  family: DistributionFamily,
+  point: ParameterPoint,
+  drawsOf: (simulation: number) => BootstrapDraws,
 ): BootstrapStatistic {
   const bootstrap = new GroupedBootstrap(data, family, point);
   const draws = drawsOf(0);
@@ -90,9 +90,9 @@ function groupedBootstrap(
  */
 export function ungroupedBootstrap(
   data: Lifetimes,
-  family: Family,
-  point: Point,
-  drawsOf: (simulation: number) => SimulationDraws,
+  family: DistributionFamily,
+  point: ParameterPoint,
+  drawsOf: (simulation: number) => BootstrapDraws,
 ): BootstrapStatistic {
   const censoring = censoringTimes(data);
   return (simulation) => {
@@ -109,8 +109,8 @@ export function ungroupedBootstrap(
 const LIFETIME_MIN = 1e-300;
 const LIFETIME_MAX = 1e300;
 
-function simulate(data: Lifetimes, censoring: CensoringTimes, draws: SimulationDraws): Lifetimes {
-  const n = countOf(data);
+function simulate(data: Lifetimes, censoring: CensoringTimes, draws: BootstrapDraws): Lifetimes {
+  const n = lifetimeCount(data);
   const ended = new Float64Array(n);
   const censored = new Float64Array(n);
   let endedCount = 0;

@@ -4,10 +4,10 @@
  * therefore does not depend on the number of lifetimes.
  */
 import { exp } from "../numerics/elementary.ts";
-import { tailIntegral } from "./anderson-darling.ts";
+import { andersonDarlingTail } from "./anderson-darling.ts";
 import { drawBinomial } from "./binomial.ts";
-import type { Family, Point } from "./family.ts";
-import { countOf, type Lifetimes } from "./lifetimes.ts";
+import type { DistributionFamily, ParameterPoint } from "./family.ts";
+import { type Lifetimes, lifetimeCount } from "./lifetimes.ts";
 import { type TimeGrid, timeGrid } from "./time-grid.ts";
 
 /**
@@ -40,9 +40,9 @@ export class GroupedBootstrap {
    * Prepares to draw samples from the fitted distribution with the parameters `point`. Each sample has the
    * same size and censoring distribution as `data`.
    */
-  constructor(data: Lifetimes, family: Family, point: Point) {
+  constructor(data: Lifetimes, family: DistributionFamily, point: ParameterPoint) {
     this.grid = timeGrid(data, family, point);
-    this.count = countOf(data);
+    this.count = lifetimeCount(data);
     this.hasSpread = family.parameters === 2;
     const { hazard } = this.grid;
     this.fittedSurviving = hazard.map((value, i) => exp((i === 0 ? 0 : hazard[i - 1]) - value));
@@ -170,7 +170,8 @@ export class GroupedBootstrap {
       before = height;
       fitted = next;
     }
-    if (observed === 0) total += uncensored * tailIntegral(1 / fitted - variance * uncensored, 1 / fitted);
+    if (observed === 0)
+      total += uncensored * andersonDarlingTail(1 / fitted - variance * uncensored, 1 / fitted);
     return this.count * total;
   }
 }

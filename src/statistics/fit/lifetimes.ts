@@ -32,12 +32,12 @@ export function lifetimes(ended: Float64Array, censored: Float64Array): Lifetime
 }
 
 /** Returns the number of lifetimes, including censored ones. */
-export function countOf({ ended, censored }: Lifetimes): number {
+export function lifetimeCount({ ended, censored }: Lifetimes): number {
   return ended.length + censored.length;
 }
 
 /** Returns the longest observed time, whether censored or not. */
-export function longestOf({ ended, censored }: Lifetimes): number {
+export function longestLifetime({ ended, censored }: Lifetimes): number {
   return Math.max(ended.at(-1) ?? 0, censored.at(-1) ?? 0);
 }
 

@@ -14,14 +14,14 @@ import type { Lifetimes } from "./lifetimes.ts";
 import { type Derivatives, maximizeNewton } from "./newton.ts";
 
 /** The value of a log density or log survival function, with its first and second derivatives. */
-export type Slopes = readonly [value: number, first: number, second: number];
+export type ValueWithDerivatives = readonly [value: number, first: number, second: number];
 
 /** The standardized distribution (location 0, scale 1) of the logarithm of a lifetime. */
 export interface StandardDistribution {
   /** Returns the log density at `z` with its first and second derivatives. */
-  densitySlopes(z: number): Slopes;
+  densitySlopes(z: number): ValueWithDerivatives;
   /** Returns the log survival function at `z` with its first and second derivatives. */
-  survivalSlopes(z: number): Slopes;
+  survivalSlopes(z: number): ValueWithDerivatives;
 }
 
 /** The location and the log scale of the distribution of log lifetimes. */

@@ -1,5 +1,5 @@
 import { normalCdf } from "../distributions.ts";
-import type { Family, Point } from "./family.ts";
+import type { DistributionFamily, ParameterPoint } from "./family.ts";
 import { type LocationScale, maximizeLocationScale, type StandardDistribution } from "./location-scale.ts";
 
 const HALF_LOG_TWO_PI = 0.9189385332046727;
@@ -22,7 +22,7 @@ const normal: StandardDistribution = {
 /**
  * The lognormal distribution, in which log T is normal with mean log(median) and standard deviation sigma.
  */
-export const lognormal: Family = {
+export const lognormal: DistributionFamily = {
   name: "lognormal",
   parameters: 2,
   logDensity: (logTimes, { spread, location }) => {
@@ -44,7 +44,7 @@ export const lognormal: Family = {
   logMean: ({ spread, location }) => location + Math.exp(2 * spread) / 2,
 };
 
-function ofPoint({ spread, location }: Point): LocationScale {
+function ofPoint({ spread, location }: ParameterPoint): LocationScale {
   return { location, logScale: spread };
 }
 

@@ -13,7 +13,7 @@ const NEAR = 1;
 /** The relative rounding error assumed for a function value that is a sum of many terms. */
 const ROUNDING = 1e-14;
 
-export interface Maximum {
+export interface EvaluatedPoint {
   readonly at: number;
   readonly value: number;
 }
@@ -25,8 +25,13 @@ export interface Maximum {
  * fails. It stops when the parabola predicts a gain below `precision`. `f` may return -Infinity or NaN away
  * from `start`.
  */
-export function maximize(f: (x: number) => number, start: number, step: number, precision: number): Maximum {
-  const evaluate = (at: number): Maximum => {
+export function maximize(
+  f: (x: number) => number,
+  start: number,
+  step: number,
+  precision: number,
+): EvaluatedPoint {
+  const evaluate = (at: number): EvaluatedPoint => {
     const value = f(at);
     return { at, value: Number.isNaN(value) ? -Infinity : value };
   };
@@ -66,7 +71,11 @@ export function maximize(f: (x: number) => number, start: number, step: number, 
  * Returns the vertex of the parabola through three points and its height above the middle point, or undefined
  * if the vertex is not well inside the bracket.
  */
-function parabola(low: Maximum, middle: Maximum, high: Maximum): { at: number; gain: number } | undefined {
+function parabola(
+  low: EvaluatedPoint,
+  middle: EvaluatedPoint,
+  high: EvaluatedPoint,
+): { at: number; gain: number } | undefined {
   const left = middle.at - low.at;
   const right = high.at - middle.at;
   const fallLeft = (middle.value - low.value) * right;
@@ -78,7 +87,7 @@ function parabola(low: Maximum, middle: Maximum, high: Maximum): { at: number; g
   return { at: middle.at + shift, gain: (shift * shift * fall) / (left * right * (left + right)) };
 }
 
-function goldenSection(low: Maximum, middle: Maximum, high: Maximum): number {
+function goldenSection(low: EvaluatedPoint, middle: EvaluatedPoint, high: EvaluatedPoint): number {
   const left = middle.at - low.at;
   const right = high.at - middle.at;
   return left > right ? middle.at - GOLDEN * left : middle.at + GOLDEN * right;

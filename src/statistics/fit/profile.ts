@@ -6,7 +6,7 @@ import { maximize } from "./maximize.ts";
  * The confidence limits of one fitted parameter, on the log scale. A limit is infinite if the data do not
  * determine it.
  */
-export interface Limits {
+export interface ConfidenceLimits {
   readonly lower: number;
   readonly upper: number;
 }
@@ -42,7 +42,7 @@ export function profileLimits(
   estimate: { readonly value: number; readonly other: number; readonly logLikelihood: number },
   step: number,
   confidence: number,
-): Limits {
+): ConfidenceLimits {
   const criticalValue = normalQuantile((1 + confidence) / 2);
   const limit = (direction: number) => {
     // The best value of the nuisance parameter changes almost linearly with the profiled parameter. `drift`
@@ -72,7 +72,7 @@ export function likelihoodLimits(
   estimate: number,
   step: number,
   confidence: number,
-): Limits {
+): ConfidenceLimits {
   const criticalValue = normalQuantile((1 + confidence) / 2);
   const highest = logLikelihood(estimate);
   const limit = (direction: number) => {

@@ -1,8 +1,8 @@
 /** Divides the time axis into the intervals on which the grouped bootstrap counts failures. */
 import { cosineOfTurns, exp, expm1, log, log1p } from "../numerics/elementary.ts";
 import { censoringTimes } from "./censoring.ts";
-import type { Family, Point } from "./family.ts";
-import { type Lifetimes, longestOf } from "./lifetimes.ts";
+import type { DistributionFamily, ParameterPoint } from "./family.ts";
+import { type Lifetimes, longestLifetime } from "./lifetimes.ts";
 
 /**
  * A fitted distribution and the censoring of its data, evaluated on a grid of time intervals. Each array has
@@ -11,9 +11,9 @@ import { type Lifetimes, longestOf } from "./lifetimes.ts";
 export interface TimeGrid {
   /** The fitted cumulative hazard, -log P(T > t), which is positive and increasing. */
   readonly hazard: Float64Array;
-  /** The derivative of the log cumulative hazard with respect to `Point.location`. */
+  /** The derivative of the log cumulative hazard with respect to `ParameterPoint.location`. */
   readonly byLocation: Float64Array;
-  /** The derivative of the log cumulative hazard with respect to `Point.spread`. */
+  /** The derivative of the log cumulative hazard with respect to `ParameterPoint.spread`. */
   readonly bySpread: Float64Array;
   /** The share of the survivors that is censored at the end of the interval. */
   readonly censoring: Float64Array;
@@ -37,7 +37,7 @@ const SURVIVAL_MIN = 1e-6;
 const GROWTH_MIN = 1e-3;
 /**
  * The step size for numerical derivatives (central differences), relative to the scale on which the
- * distribution changes (see `Family.logTimeScale`).
+ * distribution changes (see `DistributionFamily.logTimeScale`).
  */
 const DIFFERENCE_STEP = 1e-4;
 /**
@@ -48,11 +48,11 @@ const LOG_TIME_MAX = 700;
 const BISECTIONS = 47;
 
 /** Returns a grid of about 40 to 80 intervals for the distribution at `point`, which was fitted to `data`. */
-export function timeGrid(data: Lifetimes, family: Family, point: Point): TimeGrid {
+export function timeGrid(data: Lifetimes, family: DistributionFamily, point: ParameterPoint): TimeGrid {
   const hazardAt = (logTimes: Float64Array, at = point) => family.logSurvival(logTimes, at).map((x) => -x);
   const logTimes = logTimesAt(boundaries(data, hazardAt), hazardAt);
   const hazard = hazardAt(logTimes);
-  const derivative = (step: number, moved: (by: number) => Point) => {
+  const derivative = (step: number, moved: (by: number) => ParameterPoint) => {
     const below = hazardAt(logTimes, moved(-step));
     return hazardAt(logTimes, moved(step)).map((above, i) => log(above / below[i]) / (2 * step) || 0);
   };
@@ -75,7 +75,7 @@ type CumulativeHazard = (logTimes: Float64Array) => Float64Array;
  */
 function boundaries(data: Lifetimes, hazardAt: CumulativeHazard): Float64Array {
   const { censored, logCensored } = data;
-  const longest = longestOf(data);
+  const longest = longestLifetime(data);
   const hazardMax = -log(SURVIVAL_MIN);
   const observed = -expm1(-Math.min(hazardAt(Float64Array.of(log(longest)))[0], hazardMax));
   const shares = Array.from(

@@ -1,5 +1,5 @@
 import { logGamma } from "../numerics/special-functions.ts";
-import type { Family, Point } from "./family.ts";
+import type { DistributionFamily, ParameterPoint } from "./family.ts";
 import { type LocationScale, maximizeLocationScale, type StandardDistribution } from "./location-scale.ts";
 
 /**
@@ -21,7 +21,7 @@ const smallestExtremeValue: StandardDistribution = {
  * The Weibull distribution, P(T > t) = exp(-(t / scale)^shape). It is fitted through log(T) = log(scale) + Z
  * / shape, where Z has the standard smallest extreme value distribution.
  */
-export const weibull: Family = {
+export const weibull: DistributionFamily = {
   name: "weibull",
   parameters: 2,
   logDensity: (logTimes, { spread, location }) => {
@@ -43,6 +43,6 @@ export const weibull: Family = {
   logMean: ({ spread, location }) => location + logGamma(1 + Math.exp(-spread)),
 };
 
-function ofPoint({ spread, location }: Point): LocationScale {
+function ofPoint({ spread, location }: ParameterPoint): LocationScale {
   return { location, logScale: -spread };
 }

@@ -6,7 +6,7 @@
 export function latinHypercube(count: number, dimensions: number, uniform: () => number): Float64Array[] {
   const points = Array.from({ length: count }, () => new Float64Array(dimensions));
   for (let axis = 0; axis < dimensions; axis++) {
-    const slices = shuffled(count, uniform);
+    const slices = shuffledIndexes(count, uniform);
     for (const [i, point] of points.entries()) {
       // Clamp the coordinate, because rounding could lift a point in the last slice to 1.
       point[axis] = Math.min((slices[i] + uniform()) / count, 1 - Number.EPSILON / 2);
@@ -16,7 +16,7 @@ export function latinHypercube(count: number, dimensions: number, uniform: () =>
 }
 
 /** Returns the integers from 0 to `count` - 1 in random order (Fisher-Yates shuffle). */
-export function shuffled(count: number, uniform: () => number): number[] {
+export function shuffledIndexes(count: number, uniform: () => number): number[] {
   const numbers = Array.from({ length: count }, (_, i) => i);
   for (let last = count - 1; last > 0; last--) {
     const other = Math.floor(uniform() * (last + 1));

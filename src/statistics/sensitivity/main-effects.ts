@@ -4,7 +4,7 @@
  * remainder is due to interactions.
  */
 import type { Interval } from "../interval.ts";
-import { bootstrapIntervals, crossProduct, type GroupMeans } from "./noisy-output.ts";
+import { bootstrapIntervals, type GroupMeans, unbiasedDifferenceProduct } from "./noisy-output.ts";
 
 /**
  * Returns each sweep parameter's share of the variance between grid points, or NaN if all points have the
@@ -23,8 +23,10 @@ export function mainEffects(
   const parameters = levels[0].map((_, parameter) => meansByLevel(levels, outputs, parameter));
   const shares = (_: Float64Array, groups: Float64Array) => {
     const spread = (means: readonly GroupMeans[]) =>
-      means.reduce((sum, output) => sum + crossProduct(output, center, output, center, groups), 0) /
-      means.length;
+      means.reduce(
+        (sum, output) => sum + unbiasedDifferenceProduct(output, center, output, center, groups),
+        0,
+      ) / means.length;
     const totalVariance = spread(outputs);
     return parameters.map((means) => [totalVariance > 0 ? spread(means) / totalVariance : Number.NaN]);
   };

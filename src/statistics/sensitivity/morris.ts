@@ -6,8 +6,13 @@
  * A. Saltelli, Environ. Model. Softw. 22 (2007) 1509-1518.
  */
 import type { Interval } from "../interval.ts";
-import { shuffled } from "./latin-hypercube.ts";
-import { bootstrapIntervals, crossProduct, type GroupMeans, overallMean } from "./noisy-output.ts";
+import { shuffledIndexes } from "./latin-hypercube.ts";
+import {
+  bootstrapIntervals,
+  type GroupMeans,
+  overallMean,
+  unbiasedDifferenceProduct,
+} from "./noisy-output.ts";
 
 /**
  * The number of levels per parameter in the Morris grid (0, 1/3, 2/3 and 1). Each step moves by two levels,
@@ -17,7 +22,7 @@ const LEVELS = 4;
 const STEP = LEVELS / 2 / (LEVELS - 1);
 
 /** Returns the number of points in a Morris trajectory: the start, plus one for each parameter. */
-export function morrisRows(parameters: number): number {
+export function morrisPointsPerTrajectory(parameters: number): number {
   return parameters + 1;
 }
 
@@ -39,7 +44,7 @@ function trajectory(parameters: number, uniform: () => number): Float64Array[] {
     () => Math.floor(uniform() * LEVELS) / (LEVELS - 1),
   );
   const points = [start];
-  for (const parameter of shuffled(parameters, uniform)) {
+  for (const parameter of shuffledIndexes(parameters, uniform)) {
     const next = (points.at(-1) as Float64Array).slice();
     next[parameter] += next[parameter] < 0.5 ? STEP : -STEP;
     points.push(next);
@@ -60,7 +65,7 @@ export interface MorrisMeasures {
  * Returns the Morris sensitivity measures of each parameter. An effect is the change in the output when only
  * that parameter moves by one step. The measures are mu*, the mean absolute effect, and sigma, the standard
  * deviation of the effects. Both are corrected for simulation noise, which would inflate them; see
- * `absoluteValue` and `crossProduct`.
+ * `absoluteValue` and `unbiasedDifferenceProduct`.
  *
  * `design` must come from `morrisDesign` and have at least two trajectories. `outputs` holds the simulation
  * output at each of its points.
@@ -95,7 +100,7 @@ function elementaryEffects(design: readonly Float64Array[], outputs: readonly Gr
   const parameters = design[0].length;
   const effects: GroupMeans[][] = Array.from({ length: parameters }, () => []);
   for (let row = 1; row < design.length; row++) {
-    if (row % morrisRows(parameters) === 0) continue;
+    if (row % morrisPointsPerTrajectory(parameters) === 0) continue;
     const before = design[row - 1];
     const parameter = before.findIndex((value, i) => value !== design[row][i]);
     const step = design[row][parameter] - before[parameter];
@@ -140,7 +145,7 @@ function sigma(effects: readonly GroupMeans[], samples: Float64Array, groups: Fl
   const count = effects.length;
   const center = groups.map((_, group) => weightedMean(effects, samples, (effect) => effect[group]));
   const spread = weightedMean(effects, samples, (effect) =>
-    crossProduct(effect, center, effect, center, groups),
+    unbiasedDifferenceProduct(effect, center, effect, center, groups),
   );
   return Math.sqrt(Math.max(0, (spread * count) / (count - 1)));
 }

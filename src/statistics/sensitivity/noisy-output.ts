@@ -25,7 +25,7 @@ const RESAMPLINGS = 500;
  * therefore averages (a[g] - a0[g]) * (b[h] - b0[h]) over pairs of different groups g and h, weighted by
  * weights[g] * weights[h]. Returns NaN unless at least two groups have a positive weight.
  */
-export function crossProduct(
+export function unbiasedDifferenceProduct(
   a: GroupMeans,
   a0: GroupMeans,
   b: GroupMeans,
@@ -69,7 +69,7 @@ export function overallMean(means: GroupMeans, weights: Float64Array): number {
  * sample of parameter values. The replications are divided into independent groups to estimate simulation
  * noise, and `groups` holds the weight of each group.
  */
-export type Measures = (samples: Float64Array, groups: Float64Array) => number[][];
+export type SensitivityEstimator = (samples: Float64Array, groups: Float64Array) => number[][];
 
 /**
  * Returns confidence intervals for sensitivity measures, which have two sources of error: the random choice
@@ -86,7 +86,7 @@ export type Measures = (samples: Float64Array, groups: Float64Array) => number[]
 export function bootstrapIntervals(
   samples: number,
   counts: Float64Array,
-  measures: Measures,
+  measures: SensitivityEstimator,
   lowest: readonly number[],
   confidence: number,
   uniform: () => number,

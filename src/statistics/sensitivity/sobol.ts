@@ -6,13 +6,13 @@
  */
 import type { Interval } from "../interval.ts";
 import { latinHypercube } from "./latin-hypercube.ts";
-import { bootstrapIntervals, crossProduct, type GroupMeans } from "./noisy-output.ts";
+import { bootstrapIntervals, type GroupMeans, unbiasedDifferenceProduct } from "./noisy-output.ts";
 
 /**
  * Returns the number of design points per base sample of a Saltelli design: one from each of the two sample
  * matrices, plus one for each parameter.
  */
-export function sobolRows(parameters: number): number {
+export function sobolPointsPerSample(parameters: number): number {
   return parameters + 2;
 }
 
@@ -56,7 +56,7 @@ export function sobolIndices(
   confidence: number,
   uniform: () => number,
 ): SobolIndices[] {
-  const rows = sobolRows(parameters);
+  const rows = sobolPointsPerSample(parameters);
   const samples = outputs.length / rows;
   if (!(Number.isInteger(samples) && samples >= 2))
     throw new RangeError("Sobol indices need two base samples at least");
@@ -76,7 +76,7 @@ function indices(
   samples: Float64Array,
   groups: Float64Array,
 ): number[][] {
-  const rows = sobolRows(parameters);
+  const rows = sobolPointsPerSample(parameters);
   const center = meanOfBoth(rows, outputs, samples, groups);
   let variance = 0;
   const first = new Float64Array(parameters);
@@ -85,12 +85,14 @@ function indices(
     if (weight === 0) continue;
     const a = outputs[sample * rows];
     const b = outputs[sample * rows + 1];
-    const spread = crossProduct(a, center, a, center, groups) + crossProduct(b, center, b, center, groups);
+    const spread =
+      unbiasedDifferenceProduct(a, center, a, center, groups) +
+      unbiasedDifferenceProduct(b, center, b, center, groups);
     variance += (weight * spread) / 2;
     for (let parameter = 0; parameter < parameters; parameter++) {
       const mixed = outputs[sample * rows + 2 + parameter];
-      first[parameter] += weight * crossProduct(b, center, mixed, a, groups);
-      total[parameter] += (weight * crossProduct(mixed, a, mixed, a, groups)) / 2;
+      first[parameter] += weight * unbiasedDifferenceProduct(b, center, mixed, a, groups);
+      total[parameter] += (weight * unbiasedDifferenceProduct(mixed, a, mixed, a, groups)) / 2;
     }
   }
   const divided = (part: number) => (variance > 0 ? part / variance : Number.NaN);

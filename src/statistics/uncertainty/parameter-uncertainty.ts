@@ -13,7 +13,7 @@ import { clampInterval, type Interval } from "../interval.ts";
 import { momentsOf, variance } from "../moments.ts";
 import { withMethod } from "../qualifiers.ts";
 import { meansByParameterSampleHalf } from "./parameter-samples.ts";
-import { ShrunkenMeans, sampleMeansOf } from "./shrunken-means.ts";
+import { meansAndNoiseBySample, ShrunkenMeans } from "./shrunken-means.ts";
 
 /**
  * The minimum total number of halves needed to estimate the variation between parameter samples. Each
@@ -142,7 +142,7 @@ export class ParameterUncertainty {
   chanceBelow(level: number, values: Float64Array): number {
     if (this.isNone || values.length < HALVES_MIN) return Number.NaN;
     const halves = meansByParameterSampleHalf(values);
-    const { noises } = sampleMeansOf(halves);
+    const { noises } = meansAndNoiseBySample(halves);
     const error = Math.sqrt(momentsOf(noises).mean / noises.length);
     const chanceOf = (mean: number) => (error > 0 ? normalCdf((level - mean) / error) : Number(mean < level));
     return momentsOf(new ShrunkenMeans(this.#scores, halves).values.map(chanceOf)).mean;
@@ -192,7 +192,7 @@ function halvesOf({ estimate }: Interval, values: Float64Array): Float64Array {
 function samplingErrorOf(pooled: Interval, halves: Float64Array): Interval {
   const { estimate, lower, upper } = pooled;
   const widthRatio = Math.sqrt(
-    (2 * momentsOf(sampleMeansOf(halves).noises).mean) / variance(momentsOf(halves)),
+    (2 * momentsOf(meansAndNoiseBySample(halves).noises).mean) / variance(momentsOf(halves)),
   );
   if (!(widthRatio < 1)) return pooled;
   const narrowed = (bound: number) =>

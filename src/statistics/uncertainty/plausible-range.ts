@@ -3,11 +3,11 @@
  * tree. The downtime is a sum of products of those values, so it can be recomputed for other values without
  * simulating again.
  */
-import { shuffled } from "../sensitivity/latin-hypercube.ts";
+import { shuffledIndexes } from "../sensitivity/latin-hypercube.ts";
 import { type CompetingDurations, meanOfShorter } from "./race.ts";
 
 /** A scenario setting whose value is an assumption, together with its plausible range. */
-export interface RangedValue {
+export interface AssumedSetting {
   /** The path of the setting in the scenario. */
   readonly name: string;
   /**
@@ -35,13 +35,13 @@ export interface RangedValue {
 type Proportions = readonly { readonly setting: number; readonly share: number }[];
 
 /** How a frequency or duration depends on assumed settings. */
-export type Dependence = Proportions | CompetingDurations;
+export type SettingDependence = Proportions | CompetingDurations;
 
 /**
  * Returns the factor by which a frequency or duration changes if each setting is multiplied by
  * `multiplierOf(setting)`.
  */
-function scaleOf(dependence: Dependence, multiplierOf: (setting: number) => number): number {
+function scaleOf(dependence: SettingDependence, multiplierOf: (setting: number) => number): number {
   if ("rivals" in dependence)
     return meanOfShorter(dependence, multiplierOf) / meanOfShorter(dependence, () => 1);
   let scale = 1;
@@ -53,7 +53,7 @@ function scaleOf(dependence: Dependence, multiplierOf: (setting: number) => numb
  * Returns the share of a frequency or duration that is due to each setting. A setting's share is the fraction
  * that would vanish if the setting were zero.
  */
-export function proportionsOf(dependence: Dependence): Proportions {
+export function proportionsOf(dependence: SettingDependence): Proportions {
   if (!("rivals" in dependence)) return dependence;
   return dependence.rivals
     .flat()
@@ -66,7 +66,7 @@ export function proportionsOf(dependence: Dependence): Proportions {
 
 /**
  * One term of the sum that makes up a service's downtime. `factors` holds indexes into
- * `DowntimeResponse.dependences` and may repeat an index. When settings change, `downtime` is multiplied by
+ * `DowntimeFormula.dependences` and may repeat an index. When settings change, `downtime` is multiplied by
  * the relative change of each of those dependences.
  */
 export interface DowntimeTerm {
@@ -77,9 +77,9 @@ export interface DowntimeTerm {
 }
 
 /** The downtime of one service as a function of assumed settings. */
-export interface DowntimeResponse {
-  readonly settings: readonly RangedValue[];
-  readonly dependences: readonly Dependence[];
+export interface DowntimeFormula {
+  readonly settings: readonly AssumedSetting[];
+  readonly dependences: readonly SettingDependence[];
   readonly terms: readonly DowntimeTerm[];
 }
 
@@ -104,7 +104,7 @@ export interface AssumptionEffect {
  * Returns the sampled errors of an assumed `value` as multipliers, one for each joint sample (one draw of all
  * assumptions). For a probability, the multiplier applies to its odds.
  */
-export type ErrorSampler = (value: RangedValue) => Float64Array;
+export type ErrorSampler = (value: AssumedSetting) => Float64Array;
 
 /**
  * The number of values sampled for each assumption. The assumption's distribution is divided into this many
@@ -122,11 +122,14 @@ const SAMPLES = 20 * STRATA_PER_ASSUMPTION;
  * random order that is drawn with `uniform`.
  */
 export function stratifiedSample(strata: Float64Array, uniform: () => number): Float64Array {
-  return Float64Array.from(shuffled(SAMPLES, uniform), (sample) => strata[sample % STRATA_PER_ASSUMPTION]);
+  return Float64Array.from(
+    shuffledIndexes(SAMPLES, uniform),
+    (sample) => strata[sample % STRATA_PER_ASSUMPTION],
+  );
 }
 
 /** Returns the share of the downtime that would vanish if all assumed values were zero. */
-export function assumedShare(response: DowntimeResponse): number {
+export function downtimeShareOfAssumptions(response: DowntimeFormula): number {
   return Math.max(0, 1 - ratioAt(response, () => 0));
 }
 
@@ -134,13 +137,13 @@ export function assumedShare(response: DowntimeResponse): number {
  * Returns the effect of each assumption that affects the downtime, sorted by the width of the resulting
  * downtime range, widest first.
  */
-export function assumptionEffects(response: DowntimeResponse): AssumptionEffect[] {
+export function assumptionEffects(response: DowntimeFormula): AssumptionEffect[] {
   const { settings, dependences, terms } = response;
   const governed = new Map<number, number>();
   for (const { downtime, factors } of terms)
     for (const { setting, share } of factors.flatMap((factor) => proportionsOf(dependences[factor])))
       governed.set(setting, (governed.get(setting) ?? 0) + share * downtime);
-  const leading = new Map<number, RangedValue>();
+  const leading = new Map<number, AssumedSetting>();
   for (const [setting] of [...governed].sort(([a, first], [b, second]) => second - first || a - b))
     if (!leading.has(settings[setting].assumption))
       leading.set(settings[setting].assumption, settings[setting]);
@@ -158,7 +161,7 @@ export function assumptionEffects(response: DowntimeResponse): AssumptionEffect[
  * downtime at the assumed values, and the range always includes 1.
  */
 export function downtimeRange(
-  response: DowntimeResponse,
+  response: DowntimeFormula,
   errorsOf: ErrorSampler,
   confidence: number,
 ): { readonly low: number; readonly high: number } {
@@ -174,7 +177,7 @@ export function downtimeRange(
  * Returns the downtime in each joint sample, divided by the downtime at the assumed values. The ratios are
  * sorted in ascending order.
  */
-export function downtimeRatios(response: DowntimeResponse, errorsOf: ErrorSampler): Float64Array {
+export function downtimeRatios(response: DowntimeFormula, errorsOf: ErrorSampler): Float64Array {
   const total = totalTermDowntime(response.terms);
   const shares = response.terms.map((term) => ({ ...term, downtime: term.downtime / total }));
   return termSampler(response, errorsOf)(shares).sort();
@@ -187,7 +190,7 @@ const RATE_FACTOR_MAX = 1e6;
  * Returns the common multiplier for all assumed rates and all odds of assumed probabilities that would
  * multiply the downtime by `ratio`. Returns undefined if that multiplier is outside the search range.
  */
-export function rateFactorFor(response: DowntimeResponse, ratio: number): number | undefined {
+export function rateFactorFor(response: DowntimeFormula, ratio: number): number | undefined {
   const exceeds = (factor: number): boolean =>
     ratioAt(response, (value) =>
       value.isRate || value.chance !== undefined ? multiplier(value, factor) : 1,
@@ -209,7 +212,7 @@ export type TermSampler = (terms: readonly DowntimeTerm[]) => Float64Array;
  * samples of each dependence are computed once and cached.
  */
 export function termSampler(
-  { settings, dependences }: Omit<DowntimeResponse, "terms">,
+  { settings, dependences }: Omit<DowntimeFormula, "terms">,
   errorsOf: ErrorSampler,
 ): TermSampler {
   const sampled = new Map<number, Float64Array>();
@@ -254,12 +257,12 @@ function addTo(sums: Float64Array, values: Float64Array): void {
 }
 
 /** Returns the factor by which the probability `share` changes if its odds are multiplied by `error`. */
-export function oddsMultiplier(share: number, error: number): number {
+export function probabilityFactorFromOdds(share: number, error: number): number {
   return error === 0 ? 0 : 1 / ((1 - share) / error + share);
 }
 
-function multiplier({ chance }: RangedValue, error: number): number {
-  return chance === undefined ? error : oddsMultiplier(chance, error);
+function multiplier({ chance }: AssumedSetting, error: number): number {
+  return chance === undefined ? error : probabilityFactorFromOdds(chance, error);
 }
 
 /**
@@ -267,8 +270,8 @@ function multiplier({ chance }: RangedValue, error: number): number {
  * `multiplierOf(setting)`.
  */
 function ratioAt(
-  { settings, dependences, terms }: DowntimeResponse,
-  multiplierOf: (value: RangedValue) => number,
+  { settings, dependences, terms }: DowntimeFormula,
+  multiplierOf: (value: AssumedSetting) => number,
 ): number {
   let sum = 0;
   for (const { downtime, factors } of terms) {

@@ -51,7 +51,7 @@ export class ShrunkenMeans {
    * statistic per sample, one from each half of that sample's replications.
    */
   constructor(scores: readonly Float64Array[], halves: Float64Array) {
-    const { means, noises } = sampleMeansOf(halves);
+    const { means, noises } = meansAndNoiseBySample(halves);
     const relative = momentsOf(noises.map((noise, sample) => noise / means[sample] ** 2)).mean;
     const isLog = relative < LOG_SCALE_MAX_VARIANCE && means.every((mean) => mean * means[0] > 0);
     const noise = isLog ? relative : momentsOf(noises).mean;
@@ -127,7 +127,7 @@ export class ShrunkenMeans {
  * Returns the mean under each parameter sample and, in `noises`, that mean's sampling variance. `halves`
  * holds two values per sample, one for each half of its replications.
  */
-export function sampleMeansOf(halves: Float64Array): { means: Float64Array; noises: Float64Array } {
+export function meansAndNoiseBySample(halves: Float64Array): { means: Float64Array; noises: Float64Array } {
   const samples = new Float64Array(Math.floor(halves.length / 2));
   return {
     means: samples.map((_, sample) => (halves[2 * sample] + halves[2 * sample + 1]) / 2),

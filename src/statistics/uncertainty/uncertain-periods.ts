@@ -5,11 +5,11 @@
  * replications are split into two halves to correct bias by Quenouille's jackknife.
  */
 import { availabilityInterval } from "../availability.ts";
-import { countsUpTo } from "../clustered.ts";
+import { countsAtMostByGroup } from "../clustered.ts";
 import type { Interval } from "../interval.ts";
 import { momentsOf } from "../moments.ts";
 import { complementInterval } from "../nines.ts";
-import { type PeriodData, Periods } from "../periods.ts";
+import { type PeriodDowntimeData, PeriodDowntimeEstimator } from "../periods.ts";
 import { meansByParameterSampleHalf, rowsByHalf } from "./parameter-samples.ts";
 import type { ParameterUncertainty } from "./parameter-uncertainty.ts";
 
@@ -26,8 +26,8 @@ const SEARCH_RATIO = 1.001;
  * parameters. It estimates the distribution for each sampled set of parameter values, and averages the
  * results.
  */
-export class UncertainPeriods {
-  readonly #data: PeriodData;
+export class UncertainPeriodEstimator {
+  readonly #data: PeriodDowntimeData;
   readonly #highest: number;
   readonly #uncertainty: ParameterUncertainty;
   /**
@@ -39,22 +39,22 @@ export class UncertainPeriods {
    * outages there is nothing to combine, so the list is empty. `#above` then just counts the simulated
    * periods whose downtime exceeds a given level.
    */
-  readonly #halves: readonly Periods[];
-  readonly #samples: readonly Periods[];
+  readonly #halves: readonly PeriodDowntimeEstimator[];
+  readonly #samples: readonly PeriodDowntimeEstimator[];
   /**
    * Caches, for each downtime level, the mean share of periods that exceed it. Different quantile searches
    * try many of the same levels.
    */
   readonly #means = new Map<number, number>();
 
-  constructor(data: PeriodData, highest: number, uncertainty: ParameterUncertainty) {
+  constructor(data: PeriodDowntimeData, highest: number, uncertainty: ParameterUncertainty) {
     this.#data = data;
     this.#highest = highest;
     this.#uncertainty = uncertainty;
     const periodsOf = (halves: number) =>
       data.episodes.amounts.length === 0
         ? []
-        : splitByHalves(data, halves).map((subset) => new Periods(subset, highest));
+        : splitByHalves(data, halves).map((subset) => new PeriodDowntimeEstimator(subset, highest));
     this.#halves = periodsOf(1);
     this.#samples = periodsOf(2);
   }
@@ -85,7 +85,7 @@ export class UncertainPeriods {
   /**
    * Returns estimates of the share of periods (such as years) with more than `level` seconds of downtime. The
    * array has two entries per draw of the uncertain parameters, one for each half of the draw's replications.
-   * `method` names the `Periods` method to use: `shareAt` is more accurate, and `shareNear` is faster for
+   * `method` names the `PeriodDowntimeEstimator` method to use: `shareAt` is more accurate, and `shareNear` is faster for
    * many levels.
    */
   #above(level: number, method: "shareAt" | "shareNear" = "shareNear"): Float64Array {
@@ -94,7 +94,7 @@ export class UncertainPeriods {
     const shares =
       this.#halves.length === 0
         ? meansByParameterSampleHalf(
-            Float64Array.from(countsUpTo(seen, size, level), (count) => count / size),
+            Float64Array.from(countsAtMostByGroup(seen, size, level), (count) => count / size),
           )
         : this.#jackknifed((periods) => periods[method](level));
     return shares.map((share) => Math.min(1, Math.max(0, 1 - share)));
@@ -107,7 +107,7 @@ export class UncertainPeriods {
    * Sampling error in an outage rate inflates the estimated fraction of years with high downtime. That bias
    * doubles with half as many replications, so it cancels in 2 * whole - half (Quenouille's jackknife).
    */
-  #jackknifed(shareOf: (periods: Periods) => number): Float64Array {
+  #jackknifed(shareOf: (periods: PeriodDowntimeEstimator) => number): Float64Array {
     const samples = this.#samples.map(shareOf);
     return Float64Array.from(this.#halves, shareOf).map(
       (share, half, shares) => 2 * samples[half >> 1] - (shares[half ^ 1] ?? share),
@@ -139,7 +139,10 @@ export class UncertainPeriods {
  * Use these data sets only for point estimates. Their outages keep the replication numbers of the whole run,
  * but confidence intervals need numbers that start at 0 in each data set.
  */
-function splitByHalves({ seen, replications, length, episodes }: PeriodData, halves: number): PeriodData[] {
+function splitByHalves(
+  { seen, replications, length, episodes }: PeriodDowntimeData,
+  halves: number,
+): PeriodDowntimeData[] {
   const size = seen.length / replications;
   const periods = rowsByHalf(
     seen.map((_, period) => Math.floor(period / size)),

@@ -187,7 +187,7 @@ export function downtimeOf(spans: readonly DowntimeSpan[]): number {
 }
 
 /** Returns the union of two lists of spans that are each sorted by start, as sorted and disjoint spans. */
-export function unionOf(
+export function unionOfSpans(
   first: readonly DowntimeSpan[],
   second: readonly DowntimeSpan[],
 ): readonly DowntimeSpan[] {

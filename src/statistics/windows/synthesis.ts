@@ -12,7 +12,7 @@
  * the breaches that it adds to a synthesized history.
  */
 import { exp, expm1, log1p } from "../numerics/elementary.ts";
-import { type Breaches, type DowntimeSpan, downtimeOf, type SloWindows, unionOf } from "./breaches.ts";
+import { type Breaches, type DowntimeSpan, downtimeOf, type SloWindows, unionOfSpans } from "./breaches.ts";
 
 /**
  * The downtime that followed one forced failure. `weight` is the expected number of such episodes per
@@ -161,7 +161,7 @@ function addedBreaches(
     firstIndex(history.length, (i) => history[i].start >= to),
   );
   if (downtimeOf(near) + downtimeOf(spans) <= windows.budget) return { windows: 0, years: [] };
-  const after = windows.breaches(unionOf(near, spans));
+  const after = windows.breaches(unionOfSpans(near, spans));
   return {
     windows: after.windows - windows.breaches(near).windows,
     years: after.years.filter((year) => !before.years.includes(year)),
@@ -199,13 +199,13 @@ class Synthesizer {
    */
   strata(nominal: readonly DowntimeSpan[]): { probability: number; history: readonly DowntimeSpan[] }[] {
     const [small, medium, large] = [this.#small, this.#medium, this.#large];
-    const base = unionOf(nominal, small.draw(0));
+    const base = unionOfSpans(nominal, small.draw(0));
     const anyLarge = large.chanceOfAtLeast[1];
     const [, anyMedium, severalMedium] = medium.chanceOfAtLeast;
     const stratum = (probability: number, draw: () => readonly DowntimeSpan[]) =>
-      probability > 0 ? [{ probability, history: unionOf(base, draw()) }] : [];
+      probability > 0 ? [{ probability, history: unionOfSpans(base, draw()) }] : [];
     return [
-      ...stratum(anyLarge, () => unionOf(large.draw(1), medium.draw(0))),
+      ...stratum(anyLarge, () => unionOfSpans(large.draw(1), medium.draw(0))),
       ...stratum((1 - anyLarge) * severalMedium, () => medium.draw(2)),
       ...stratum((1 - anyLarge) * (anyMedium - severalMedium), () => medium.spansOf(1)),
       ...stratum((1 - anyLarge) * (1 - anyMedium), () => []),

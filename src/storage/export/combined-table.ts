@@ -10,7 +10,7 @@ import type { RunTable } from "./tables-of-run.ts";
  * share. Their columns and metadata differ only if some runs used a scenario in the 0.1.0 format. Rejects
  * with a ResultsError if a part is damaged.
  */
-export async function openCombined(parts: readonly RunTable[]): Promise<TableSource> {
+export async function openCombinedTable(parts: readonly RunTable[]): Promise<TableSource> {
   let columns: readonly FileColumn[] | undefined;
   let metadata: [string, string][] | undefined;
   for (const { path, run } of parts) {

@@ -3,7 +3,7 @@ import type { AtomicFile } from "../atomic-file.ts";
 import type { TableSource } from "../table-source.ts";
 import { BatchDecoder, type ValueEncoder } from "./batch-decoder.ts";
 import { floatText } from "./float-text.ts";
-import type { TableExport } from "./table-export.ts";
+import type { TableExportWriter } from "./table-export.ts";
 
 /** RFC 4180 ends lines with CRLF. The last line is terminated too. */
 const LINE_END = "\r\n";
@@ -13,7 +13,7 @@ const LINE_END = "\r\n";
  * and an empty string is a quoted empty field. Numbers round-trip exactly. Text that a spreadsheet could
  * evaluate as a formula, in a cell or in the header, gets a leading apostrophe.
  */
-export class CsvExport implements TableExport {
+export class CsvExport implements TableExportWriter {
   readonly #file: AtomicFile;
   readonly #decoder: BatchDecoder<string>;
 

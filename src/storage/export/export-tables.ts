@@ -6,15 +6,17 @@ import { entryExists, isFolder, makeFolders, removeIfEmpty } from "../folder/ent
 import { damagedFileError, ResultsError, withFileErrorContext } from "../results-error.ts";
 import { openTable } from "../table-migrations.ts";
 import type { TableSource } from "../table-source.ts";
-import { openCombined } from "./combined-table.ts";
+import { openCombinedTable } from "./combined-table.ts";
 import { CsvExport } from "./csv.ts";
 import type { ExportFormat } from "./formats.ts";
 import { JsonExport } from "./json.ts";
 import { ParquetExport } from "./parquet.ts";
-import type { TableExport } from "./table-export.ts";
+import type { TableExportWriter } from "./table-export.ts";
 import type { RunTable } from "./tables-of-run.ts";
 
-const EXPORTS: Readonly<Record<ExportFormat, new (table: TableSource, file: AtomicFile) => TableExport>> = {
+const EXPORTS: Readonly<
+  Record<ExportFormat, new (table: TableSource, file: AtomicFile) => TableExportWriter>
+> = {
   csv: CsvExport,
   parquet: ParquetExport,
   json: JsonExport,
@@ -54,7 +56,7 @@ export async function exportTables(
   try {
     for (const table of tables) {
       const target = join(folder, table.variant);
-      if (table.variant !== "") checkNoLink(target);
+      if (table.variant !== "") checkFolderIsNotLink(target);
       createdFolders.push(...makeFolders(target));
       const file = new AtomicFile(join(target, `${table.name}.${format}`));
       files.push(file);
@@ -77,7 +79,7 @@ export async function exportTables(
  * Throws a ResultsError if `folder` is a symbolic link or a file. This guards paths that the user did not
  * choose, since a results folder from someone else may contain links.
  */
-export function checkNoLink(folder: string): void {
+export function checkFolderIsNotLink(folder: string): void {
   if (entryExists(folder) && !isFolder(folder))
     throw new ResultsError(
       `${folder} must be a folder, but is a symbolic link or a file; specify another folder with --out`,
@@ -89,7 +91,7 @@ async function exportTable(
   file: AtomicFile,
   { format, signal, onProgress }: ExportOptions,
 ): Promise<number> {
-  const source = await (table.parts ? openCombined(table.parts) : openTable(table.path, table.run));
+  const source = await (table.parts ? openCombinedTable(table.parts) : openTable(table.path, table.run));
   let rows = 0;
   try {
     const target = new EXPORTS[format](source, file);

@@ -3,14 +3,14 @@ import type { AtomicFile } from "../atomic-file.ts";
 import type { TableSource } from "../table-source.ts";
 import { BatchDecoder, type ValueEncoder } from "./batch-decoder.ts";
 import { floatText } from "./float-text.ts";
-import type { TableExport } from "./table-export.ts";
+import type { TableExportWriter } from "./table-export.ts";
 
 /**
  * Writes a table as one JSON array, with each row as an object on its own line. It is not JSON Lines, because
  * tools such as `JSON.parse`, `pandas.read_json` and `jq '.[]'` read a .json file as a single value. Tables
  * too large to read as one value should be exported as Parquet.
  */
-export class JsonExport implements TableExport {
+export class JsonExport implements TableExportWriter {
   readonly #file: AtomicFile;
   readonly #decoder: BatchDecoder<string>;
   /** The quoted key and colon that precede the value of each column. */

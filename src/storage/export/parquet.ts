@@ -4,7 +4,7 @@ import type { ColumnType } from "../../tables/table.ts";
 import type { AtomicFile } from "../atomic-file.ts";
 import type { FileColumn, TableSource } from "../table-source.ts";
 import { BatchDecoder, type ValueEncoder } from "./batch-decoder.ts";
-import type { TableExport } from "./table-export.ts";
+import type { TableExportWriter } from "./table-export.ts";
 
 type ParquetValue = number | boolean | string | null;
 
@@ -13,7 +13,7 @@ type ParquetValue = number | boolean | string | null;
  * repeated numbers are dictionary-encoded where that saves space. The Arrow file's metadata is copied as
  * key-value pairs.
  */
-export class ParquetExport implements TableExport {
+export class ParquetExport implements TableExportWriter {
   readonly #columns: readonly FileColumn[];
   readonly #decoder: BatchDecoder<ParquetValue>;
   readonly #writer: ParquetWriter;

@@ -1,17 +1,22 @@
 import { join } from "node:path";
 import { z } from "zod";
 import { grouped } from "../../text/format/grouped.ts";
-import { runsBelow } from "../folder/batch-files.ts";
-import { checksumsIn, variantsAmong, verifiedPath, verifiedVariantFolder } from "../folder/checksums.ts";
+import { singleRunSubfolders } from "../folder/batch-files.ts";
+import {
+  checksumsIn,
+  variantFoldersAmong,
+  verifiedPath,
+  verifiedVariantFolder,
+} from "../folder/checksums.ts";
 import { entryExists } from "../folder/entries.ts";
 import { runSubfolders } from "../folder/runs.ts";
 import { storedCommand } from "../folder/stored-command.ts";
-import { BATCH_MEMBER_FOLDER } from "../folder/variant-folder.ts";
-import { PROVENANCE, readableProvenance } from "../provenance.ts";
+import { BATCH_MEMBER_FOLDER_PATTERN } from "../folder/variant-folder.ts";
+import { PROVENANCE_SCHEMA, readableProvenance } from "../provenance.ts";
 import { readJson } from "../read-json.ts";
 import { ResultsError } from "../results-error.ts";
 import { RUN_FILE } from "../run-folder.ts";
-import type { RunSize } from "../table-migrations.ts";
+import type { RunObservedTime } from "../table-migrations.ts";
 
 /** A table file in a results folder. */
 export interface RunTable {
@@ -26,7 +31,7 @@ export interface RunTable {
    * The total observed time of the run that produced the table, which is needed to upgrade tables from older
    * formats. Undefined for the tables of a comparison, a sweep or a contingency analysis.
    */
-  readonly run?: RunSize;
+  readonly run?: RunObservedTime;
   /**
    * For a combined table, the tables that it concatenates, one from each nested run of a comparison or batch.
    * `path` is then the path of the first part.
@@ -35,7 +40,7 @@ export interface RunTable {
 }
 
 const COUNTS = z.looseObject({
-  ...PROVENANCE.partial().shape,
+  ...PROVENANCE_SCHEMA.partial().shape,
   tables: z.record(z.string(), z.int().nonnegative()).optional(),
 });
 
@@ -46,7 +51,9 @@ const RUN_SIZE = z
     warm_up_s: z.number(),
     replications: z.object({ finished: z.int().positive() }),
   })
-  .transform((run): RunSize => ({ observed: run.replications.finished * (run.horizon_s - run.warm_up_s) }));
+  .transform(
+    (run): RunObservedTime => ({ observed: run.replications.finished * (run.horizon_s - run.warm_up_s) }),
+  );
 
 const EXTENSION = ".arrow";
 
@@ -54,7 +61,9 @@ const EXTENSION = ".arrow";
  * The part of a batch's run.json that lists each scenario's results folder. The path pattern allows only a
  * subfolder or a sibling of the batch folder.
  */
-const MEMBERS = z.object({ scenarios: z.array(z.object({ folder: z.string().regex(BATCH_MEMBER_FOLDER) })) });
+const MEMBERS = z.object({
+  scenarios: z.array(z.object({ folder: z.string().regex(BATCH_MEMBER_FOLDER_PATTERN) })),
+});
 
 /** A table whose checksum has not been verified yet. */
 type ListedTable = Omit<RunTable, "path" | "parts"> & { readonly runFolder: string; readonly file: string };
@@ -65,7 +74,7 @@ type ListedTable = Omit<RunTable, "path" | "parts"> & { readonly runFolder: stri
  * entry that concatenates their copies. Throws a ResultsError if the folder has no complete result, a
  * selected table was modified, or a name matches no table.
  */
-export function tablesOfRun(folder: string, names?: readonly string[]): RunTable[] {
+export function tablesInResultsFolder(folder: string, names?: readonly string[]): RunTable[] {
   const available = runsIn(folder).flatMap(([variant, runFolder]) => tablesIn(runFolder, variant));
   const own = new Set(available.filter(({ variant }) => variant === "").map(({ name }) => name));
   const nested = designsIn(folder)
@@ -127,10 +136,10 @@ function runsIn(folder: string): [variant: string, folder: string][] {
   const siblings = runSubfolders(folder);
   if (siblings !== undefined) return siblings.map((name) => [name, join(folder, name)]);
   if (storedCommand(folder) === "batch") {
-    const finished = runsBelow(folder).filter((name) => entryExists(join(folder, name, RUN_FILE)));
+    const finished = singleRunSubfolders(folder).filter((name) => entryExists(join(folder, name, RUN_FILE)));
     return ["", ...finished].map((name) => [name, join(folder, name)]);
   }
-  const variants = variantsAmong(checksumsIn(folder).keys());
+  const variants = variantFoldersAmong(checksumsIn(folder).keys());
   return [
     ["", folder],
     ...variants.map((name): [string, string] => [name, verifiedVariantFolder(folder, name)]),

@@ -10,7 +10,7 @@ import { EXPORT_FORMATS } from "../export/formats.ts";
 import { withFileErrorContext } from "../results-error.ts";
 import { CHECKSUMS_FILE, REPORT_FILE, REQUEST_FILE, RUN_FILE, TABLE_FILES } from "../run-folder.ts";
 import { entryExists, isFolder, removeIfEmpty, textOfFile } from "./entries.ts";
-import { occupiedMessage, storedCommand } from "./stored-command.ts";
+import { folderOccupiedMessage, storedCommand } from "./stored-command.ts";
 
 const COMBINED_TABLES = [BATCH_METRICS.file, VERDICTS.file, DESIGNS.file, CAUSES.file];
 
@@ -23,7 +23,7 @@ const BATCH_FILES = [CHECKSUMS_FILE, REQUEST_FILE, ...COMBINED_TABLES, RUN_FILE]
 /** Returns the reason why a batch must not be written to `folder`, or undefined if it may be. */
 export function whyNoBatchIn(folder: string): string | undefined {
   const command = storedCommand(folder);
-  if (command !== undefined && command !== "batch") return occupiedMessage(folder, command);
+  if (command !== undefined && command !== "batch") return folderOccupiedMessage(folder, command);
   const foreign = (command === "batch" ? unlistedTables(folder) : [...BATCH_FILES, REPORT_FILE])
     .map((name) => join(folder, name))
     .find((path) => entryExists(path) && !isGeneratedReport(path));
@@ -88,7 +88,7 @@ function removeExports(folder: string): void {
 }
 
 /** Returns the sorted names of the subfolders of `folder` that hold a finished or unfinished single run. */
-export function runsBelow(folder: string): string[] {
+export function singleRunSubfolders(folder: string): string[] {
   return withFileErrorContext(folder, "read", () => readdirSync(folder))
     .filter((name) => isFolder(join(folder, name)) && storedCommand(join(folder, name)) === "run")
     .sort();

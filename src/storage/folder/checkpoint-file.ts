@@ -14,7 +14,7 @@ import { ResultsError, withFileErrorContext } from "../results-error.ts";
 import { sha256 } from "../sha256.ts";
 import { sizeOfFile } from "./entries.ts";
 
-export const CHECKPOINT_NAME = /^([0-9a-f]+)-([0-9a-f]{32})\.part$/;
+export const CHECKPOINT_NAME_PATTERN = /^([0-9a-f]+)-([0-9a-f]{32})\.part$/;
 
 /**
  * The number of characters at the start of a checkpoint that hold the header's length in bytes, as a decimal
@@ -99,8 +99,8 @@ export function encodeCheckpoint(blocks: readonly CheckpointBlock[]): Uint8Array
  */
 export function readCheckpointBlocks(path: string): StoredBlock[] {
   const size = sizeOfFile(path);
-  const { blocks, end } = checkpointAt(path, 0, CHECKPOINT_NAME.exec(basename(path))?.[2]);
-  if (end !== size) throw damagedCheckpoint(path);
+  const { blocks, end } = checkpointAt(path, 0, CHECKPOINT_NAME_PATTERN.exec(basename(path))?.[2]);
+  if (end !== size) throw damagedCheckpointError(path);
   return blocks;
 }
 
@@ -129,9 +129,10 @@ function checkpointAt(
 ): { blocks: StoredBlock[]; end: number } {
   const [digits] = readAt(path, offset, [Buffer.alloc(LENGTH_DIGITS)]);
   const length = Number(digits.toString());
-  if (!(Number.isInteger(length) && length > 0 && length <= HEADER_BYTES_MAX)) throw damagedCheckpoint(path);
+  if (!(Number.isInteger(length) && length > 0 && length <= HEADER_BYTES_MAX))
+    throw damagedCheckpointError(path);
   const [line] = readAt(path, offset + LENGTH_DIGITS, [Buffer.alloc(length)]);
-  if (expected !== undefined && sha256([line]).slice(0, 32) !== expected) throw damagedCheckpoint(path);
+  if (expected !== undefined && sha256([line]).slice(0, 32) !== expected) throw damagedCheckpointError(path);
   let end = offset + LENGTH_DIGITS + length;
   const blocks = parseHeader(line, path).map(({ tables, crc32: checksum, ...range }) => {
     const start = end;
@@ -143,7 +144,7 @@ function checkpointAt(
         const columns = tableNamed(table).columns.map(({ type }) => createColumnArray(type, rows));
         return { table, rows, columns };
       });
-      if (crc32(readAt(path, start, bytesOf(batches))) !== checksum) throw damagedCheckpoint(path);
+      if (crc32(readAt(path, start, bytesOf(batches))) !== checksum) throw damagedCheckpointError(path);
       return batches;
     };
     return { ...range, path, read };
@@ -152,7 +153,7 @@ function checkpointAt(
 }
 
 /** Returns the error for a damaged checkpoint file, which tells the user how to recover. */
-export function damagedCheckpoint(path: string): Error {
+export function damagedCheckpointError(path: string): Error {
   return new ResultsError(
     `${path} is damaged; delete this checkpoint file and resume, which simulates its replications again`,
   );
@@ -170,7 +171,7 @@ function parseHeader(line: Buffer, path: string): z.infer<typeof HEADER> {
   try {
     return HEADER.parse(JSON.parse(line.toString()));
   } catch {
-    throw damagedCheckpoint(path);
+    throw damagedCheckpointError(path);
   }
 }
 

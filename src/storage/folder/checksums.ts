@@ -65,7 +65,7 @@ export function checksumsIn(folder: string): Map<string, string | null> {
 }
 
 /** Returns the names of the variant subfolders among `names`, the files listed in a result's SHA256SUMS. */
-export function variantsAmong(names: Iterable<string>): string[] {
+export function variantFoldersAmong(names: Iterable<string>): string[] {
   return [...names].filter((name) => name.endsWith(`/${CHECKSUMS_FILE}`)).map(dirname);
 }
 

@@ -5,10 +5,10 @@
 import { existsSync, lstatSync, mkdirSync, readFileSync, rmdirSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import {
-  codeOf,
   damagedFileError,
   describeFileError,
   ResultsError,
+  systemErrorCode,
   withFileErrorContext,
 } from "../results-error.ts";
 
@@ -97,8 +97,10 @@ function creationFailureReason(folder: string, error: unknown): string {
   const file = blockingFile(folder);
   if (file === folder) return "a file with that name already exists";
   if (file !== undefined) return `${file} is a file, not a folder`;
-  if (codeOf(error) === "EEXIST") return "it is a broken symbolic link";
-  return codeOf(error) === "ENOENT" ? "it cannot be created in this location" : describeFileError(error);
+  if (systemErrorCode(error) === "EEXIST") return "it is a broken symbolic link";
+  return systemErrorCode(error) === "ENOENT"
+    ? "it cannot be created in this location"
+    : describeFileError(error);
 }
 
 /**

@@ -8,7 +8,7 @@ import { lstatSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { codeOf, ResultsError, withFileErrorContext } from "../results-error.ts";
+import { ResultsError, systemErrorCode, withFileErrorContext } from "../results-error.ts";
 import { entryExists, makeFolders } from "./entries.ts";
 
 /** The interval at which a process touches its lock file, in milliseconds. */
@@ -22,7 +22,7 @@ const EXPIRY_MS = 60_000;
 const BACKOFF_MAX_MS = 60;
 const TRIES = 5;
 
-export const LOCK_NAME = /^(result|part)\.([0-9a-f]+)\.(\d+)\.([\w-]*)\.[0-9a-f]{8}\.lock$/;
+export const LOCK_FILE_PATTERN = /^(result|part)\.([0-9a-f]+)\.(\d+)\.([\w-]*)\.[0-9a-f]{8}\.lock$/;
 
 const HOST = hostname().replaceAll(/[^\w-]/g, "_");
 
@@ -109,7 +109,7 @@ function tryLock(path: string, { makes, key }: LockPurpose) {
   writeFileSync(path, "\n", { flag: "wx" });
   const now = lstatSync(path).mtimeMs;
   for (const entry of readdirSync(folder)) {
-    const [, theyMake, theirKey, pid, host] = LOCK_NAME.exec(entry) ?? [];
+    const [, theyMake, theirKey, pid, host] = LOCK_FILE_PATTERN.exec(entry) ?? [];
     const theirs = join(folder, entry);
     const isCompatible = theirKey === key && (makes === "part" || theyMake === "part");
     if (theyMake === undefined || theirs === path) continue;
@@ -127,6 +127,6 @@ function isAlive(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch (error) {
-    return codeOf(error) === "EPERM";
+    return systemErrorCode(error) === "EPERM";
   }
 }

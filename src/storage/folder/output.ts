@@ -4,15 +4,21 @@
  */
 import { accessSync, constants, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { finalName } from "../atomic-file.ts";
+import { finalNameOfTemporary } from "../atomic-file.ts";
 import { ResultsError, withFileErrorContext } from "../results-error.ts";
-import { REQUEST_FILE, RUN_FILE, SOURCE_FILE, TABLE_FILES, UNFINISHED_FOLDER } from "../run-folder.ts";
+import {
+  REQUEST_FILE,
+  RUN_FILE,
+  SCENARIO_PATHS_FILE,
+  TABLE_FILES,
+  UNFINISHED_FOLDER,
+} from "../run-folder.ts";
 import { replaceBatchFiles, whyNoBatchIn } from "./batch-files.ts";
-import { CHECKPOINT_NAME } from "./checkpoint-file.ts";
+import { CHECKPOINT_NAME_PATTERN } from "./checkpoint-file.ts";
 import { entryExists, isFolder, makeFolders, removeIfEmpty } from "./entries.ts";
-import { LOCK_NAME, Lock, type LockPurpose } from "./lock.ts";
+import { LOCK_FILE_PATTERN, Lock, type LockPurpose } from "./lock.ts";
 import { checksummedFiles, replaceResult } from "./replace.ts";
-import { occupiedMessage, storedCommand } from "./stored-command.ts";
+import { folderOccupiedMessage, storedCommand } from "./stored-command.ts";
 
 const STAGED = /^next-\w{6}$/;
 /**
@@ -25,7 +31,7 @@ const PILOT = /^[0-9a-f]+\.(pilot|\d+\.claim)$/;
  * A locked results folder. A command writes its result to `staged`, calls `publish` to replace the old
  * result, and then calls `close`.
  */
-export class Output {
+export class LockedResultsFolder {
   readonly folder: string;
   readonly unfinished: string;
   /** True if the folder already contains a result. */
@@ -46,13 +52,21 @@ export class Output {
    * Prepares and locks `folder`. The caller must call `close`. Rejects with a ResultsError if the folder is
    * unusable or in use.
    */
-  static async open(folder: string, purpose: LockPurpose, variants: readonly string[] = []): Promise<Output> {
-    createRunFolder(folder, variants);
-    return new Output(folder, await Lock.take(join(folder, UNFINISHED_FOLDER), purpose), replaceResult);
+  static async open(
+    folder: string,
+    purpose: LockPurpose,
+    variants: readonly string[] = [],
+  ): Promise<LockedResultsFolder> {
+    prepareRunFolder(folder, variants);
+    return new LockedResultsFolder(
+      folder,
+      await Lock.take(join(folder, UNFINISHED_FOLDER), purpose),
+      replaceResult,
+    );
   }
 
   /** Like `open`, but for a batch, which replaces only its own files and leaves all subfolders alone. */
-  static async openBatch(folder: string, purpose: LockPurpose): Promise<Output> {
+  static async openBatch(folder: string, purpose: LockPurpose): Promise<LockedResultsFolder> {
     makeFolders(folder);
     const reason = whyNoBatchIn(folder);
     if (reason !== undefined) throw new ResultsError(reason);
@@ -61,7 +75,7 @@ export class Output {
       accessSync(folder, constants.W_OK);
       if (entryExists(unfinished)) checkSubfolder(folder, UNFINISHED_FOLDER);
     });
-    return new Output(folder, await Lock.take(unfinished, purpose), replaceBatchFiles);
+    return new LockedResultsFolder(folder, await Lock.take(unfinished, purpose), replaceBatchFiles);
   }
 
   /**
@@ -91,7 +105,8 @@ export class Output {
       for (const name of readdirSync(this.unfinished).filter(
         (entry) => belongsInUnfinished(entry) && shouldRemove(entry),
       ))
-        if (!LOCK_NAME.test(name)) rmSync(join(this.unfinished, name), { recursive: true, force: true });
+        if (!LOCK_FILE_PATTERN.test(name))
+          rmSync(join(this.unfinished, name), { recursive: true, force: true });
     });
   }
 
@@ -112,7 +127,7 @@ export class Output {
  * one that is empty or contains an earlier result or the remains of an unfinished run. Throws a ResultsError
  * if it contains anything else or cannot be created.
  */
-export function createRunFolder(folder: string, variants: readonly string[] = []): void {
+export function prepareRunFolder(folder: string, variants: readonly string[] = []): void {
   makeFolders(folder);
   withFileErrorContext(folder, "written", () => {
     accessSync(folder, constants.W_OK);
@@ -133,14 +148,14 @@ function checkSubfolder(folder: string, name: string): void {
 }
 
 function checkReplaceable(folder: string, variants: readonly string[]): void {
-  if (storedCommand(folder) === "batch") throw new ResultsError(occupiedMessage(folder, "batch"));
+  if (storedCommand(folder) === "batch") throw new ResultsError(folderOccupiedMessage(folder, "batch"));
   const entries = readdirSync(folder);
   const subfolders = [UNFINISHED_FOLDER, ...variants].filter((name) => entries.includes(name));
   for (const name of subfolders) checkSubfolder(folder, name);
   // Leftovers are the files that an unfinished run may have written. A scenario.yaml is not one, because it
   // may be the user's own file.
   const isLeftover = (entry: string) =>
-    [...TABLE_FILES, SOURCE_FILE, ...subfolders].includes(finalName(entry));
+    [...TABLE_FILES, SCENARIO_PATHS_FILE, ...subfolders].includes(finalNameOfTemporary(entry));
   if (
     !entries.includes(RUN_FILE) &&
     !entries.every(isLeftover) &&
@@ -154,9 +169,11 @@ function checkReplaceable(folder: string, variants: readonly string[]): void {
  * files from NFS and macOS are tolerated.
  */
 function belongsInUnfinished(entry: string): boolean {
-  const name = finalName(entry);
+  const name = finalNameOfTemporary(entry);
   return (
     name === REQUEST_FILE ||
-    [CHECKPOINT_NAME, LOCK_NAME, STAGED, PILOT, /^\.(nfs|DS_)/].some((pattern) => pattern.test(name))
+    [CHECKPOINT_NAME_PATTERN, LOCK_FILE_PATTERN, STAGED, PILOT, /^\.(nfs|DS_)/].some((pattern) =>
+      pattern.test(name),
+    )
   );
 }

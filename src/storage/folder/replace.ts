@@ -4,16 +4,16 @@
  */
 import { readdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { finalName, syncFolder } from "../atomic-file.ts";
+import { finalNameOfTemporary, syncFolder } from "../atomic-file.ts";
 import { EXPORT_FORMATS } from "../export/formats.ts";
 import { ResultsError } from "../results-error.ts";
 import { CHECKSUMS_FILE, RUN_FILE, RUN_FILES } from "../run-folder.ts";
-import { checksumsIn, variantsAmong } from "./checksums.ts";
+import { checksumsIn, variantFoldersAmong } from "./checksums.ts";
 import { entryExists, isFolder, makeFolders, removeIfEmpty } from "./entries.ts";
 
 /** Moves the result in `staged` into `folder`. Files that quorate never writes are left alone. */
 export function replaceResult(staged: string, folder: string): void {
-  remove(folder, variantsAmong(new Set([...checksummedFiles(folder), ...checksummedFiles(staged)])));
+  remove(folder, variantFoldersAmong(new Set([...checksummedFiles(folder), ...checksummedFiles(staged)])));
   moveIn(staged, folder);
 }
 
@@ -49,7 +49,8 @@ function remove(folder: string, variants: readonly string[]): void {
     if (isFolder(exported) && !entryExists(join(exported, RUN_FILE))) removeExports(exported, format);
   }
   for (const entry of readdirSync(folder))
-    if (RUN_FILES.includes(finalName(entry)) && entry !== CHECKSUMS_FILE) rmSync(join(folder, entry));
+    if (RUN_FILES.includes(finalNameOfTemporary(entry)) && entry !== CHECKSUMS_FILE)
+      rmSync(join(folder, entry));
   syncFolder(folder);
 }
 
@@ -57,7 +58,7 @@ function removeExports(folder: string, format: string, hasVariants = true): void
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
     const path = join(folder, entry.name);
     if (entry.isDirectory() && hasVariants) removeExports(path, format, false);
-    if (entry.isFile() && finalName(entry.name).endsWith(`.${format}`)) rmSync(path);
+    if (entry.isFile() && finalNameOfTemporary(entry.name).endsWith(`.${format}`)) rmSync(path);
   }
 }
 
@@ -66,7 +67,7 @@ function moveIn(staged: string, folder: string): void {
   const names = checksummedFiles(staged);
   move(CHECKSUMS_FILE);
   syncFolder(folder);
-  for (const variant of variantsAmong(names)) {
+  for (const variant of variantFoldersAmong(names)) {
     makeFolders(join(folder, variant));
     moveIn(join(staged, variant), join(folder, variant));
   }

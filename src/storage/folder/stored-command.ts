@@ -33,6 +33,6 @@ export function storedCommand(folder: string): string | undefined {
 /**
  * Returns the error message for refusing to overwrite `folder`, which already holds the result of `command`.
  */
-export function occupiedMessage(folder: string, command: string): string {
+export function folderOccupiedMessage(folder: string, command: string): string {
   return `${folder} already holds ${CONTENTS[command]}; choose another folder with --out`;
 }

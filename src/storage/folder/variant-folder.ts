@@ -1,7 +1,9 @@
 import { safeFileName } from "../file-name.ts";
-import { RUN_FILES, SOURCE_FILE, UNFINISHED_FOLDER } from "../run-folder.ts";
+import { RUN_FILES, SCENARIO_PATHS_FILE, UNFINISHED_FOLDER } from "../run-folder.ts";
 
-const RESERVED_NAMES = [...RUN_FILES, SOURCE_FILE, UNFINISHED_FOLDER].map((name) => name.toLowerCase());
+const RESERVED_NAMES = [...RUN_FILES, SCENARIO_PATHS_FILE, UNFINISHED_FOLDER].map((name) =>
+  name.toLowerCase(),
+);
 
 /**
  * Returns the name of a variant's subfolder in a comparison, avoiding the names that quorate uses for other
@@ -16,4 +18,4 @@ export function variantFolder(name: string): string {
  * Matches the path of a scenario's results folder, relative to the batch folder. The path names a subfolder,
  * or a sibling folder if several files were run without `--out`.
  */
-export const BATCH_MEMBER_FOLDER = /^(\.\.\/)?[\p{L}\p{N}_-][\p{L}\p{N}._-]*$/u;
+export const BATCH_MEMBER_FOLDER_PATTERN = /^(\.\.\/)?[\p{L}\p{N}_-][\p{L}\p{N}._-]*$/u;

@@ -1,6 +1,6 @@
 /** Defines advice.arrow, the table of `quorate advise`. */
 import { defineTable } from "../table.ts";
-import { amountColumn, boundColumns, textColumn, VARIANT } from "./columns.ts";
+import { boundColumns, nullableFloatColumn, textColumn, VARIANT } from "./columns.ts";
 
 /**
  * The kinds of design change that `quorate advise` can recommend, from the cheapest to the most expensive.
@@ -65,21 +65,21 @@ export const ADVICE = defineTable({
       description: "Whether the saving was measured on fresh seeds, after the selection.",
     },
     { name: "replications", type: "uint32", description: "Number of paired replications." },
-    amountColumn(
+    nullableFloatColumn(
       "value_per_year",
       "Cost of downtime saved per year, which is the break-even price; null if downtime has no price.",
     ),
     ...boundColumns("value_", "the value"),
-    amountColumn("cost_per_year", "Added cost per year; null if it is not known."),
+    nullableFloatColumn("cost_per_year", "Added cost per year; null if it is not known."),
     {
-      ...amountColumn(
+      ...nullableFloatColumn(
         "data_loss_saving_s_per_year",
         "Reduction of the data lost per year; null if data loss is not simulated.",
       ),
       unit: "s/year",
     },
     { ...textColumn("risk", "Root cause whose downtime falls most; null if none falls."), nullable: true },
-    amountColumn(
+    nullableFloatColumn(
       "hazard_break_even_per_year",
       "Rate of the change's hazard at which it stops paying; null if there is none.",
     ),

@@ -103,6 +103,6 @@ export function textColumn<const Name extends string>(name: Name, description: s
 }
 
 /** Returns the definition of a nullable `float64` column. */
-export function amountColumn<const Name extends string>(name: Name, description: string) {
+export function nullableFloatColumn<const Name extends string>(name: Name, description: string) {
   return { name, type: "float64", nullable: true, description } as const satisfies Column;
 }

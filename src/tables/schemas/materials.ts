@@ -1,11 +1,11 @@
 /** Defines materials.arrow, the bill of materials of `quorate size`. */
 import { type Column, defineTable } from "../table.ts";
-import { amountColumn, textColumn } from "./columns.ts";
+import { nullableFloatColumn, textColumn } from "./columns.ts";
 
 function useColumns(name: string, description: string): Column[] {
   return [
-    amountColumn(`${name}_before`, `${description}, in normal operation.`),
-    amountColumn(`${name}_after`, "The same after the worst failure."),
+    nullableFloatColumn(`${name}_before`, `${description}, in normal operation.`),
+    nullableFloatColumn(`${name}_after`, "The same after the worst failure."),
   ];
 }
 
@@ -23,12 +23,12 @@ export const MATERIALS = defineTable({
     ),
     { name: "quantity", type: "float64", description: "Number of units." },
     textColumn("unit", "One of host, socket, core, TiB and TB."),
-    amountColumn("sockets_per_host", "CPU sockets of each host."),
-    amountColumn("cores_per_host", "Cores of each host."),
-    amountColumn("threads_per_host", "Hardware threads of each host."),
-    { ...amountColumn("memory_bytes", "Memory of each host."), unit: "bytes" },
-    { ...amountColumn("disk_bytes", "Raw capacity of the data disks of each host."), unit: "bytes" },
-    amountColumn("cost_per_year", "Cost of all units per year; null without a price."),
+    nullableFloatColumn("sockets_per_host", "CPU sockets of each host."),
+    nullableFloatColumn("cores_per_host", "Cores of each host."),
+    nullableFloatColumn("threads_per_host", "Hardware threads of each host."),
+    { ...nullableFloatColumn("memory_bytes", "Memory of each host."), unit: "bytes" },
+    { ...nullableFloatColumn("disk_bytes", "Raw capacity of the data disks of each host."), unit: "bytes" },
+    nullableFloatColumn("cost_per_year", "Cost of all units per year; null without a price."),
     ...useColumns("cpu", "Peak demand in the cluster, as a share of the cores left for VMs"),
     ...useColumns("memory", "Memory of the cluster's VMs, as a share of that left for them"),
     ...useColumns("disk", "Data with its copies, as a share of the cluster's raw capacity"),

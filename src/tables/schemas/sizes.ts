@@ -4,7 +4,7 @@
  */
 
 import { defineTable } from "../table.ts";
-import { amountColumn, boundColumns, textColumn } from "./columns.ts";
+import { boundColumns, nullableFloatColumn, textColumn } from "./columns.ts";
 
 export const SIZES = defineTable({
   name: "sizes",
@@ -33,10 +33,13 @@ export const SIZES = defineTable({
       description: "Downtime per year, summed over the compared services.",
     },
     ...boundColumns("downtime_", "the downtime"),
-    { ...amountColumn("change_s_per_year", "Downtime minus today's; null for `today`."), unit: "s/year" },
+    {
+      ...nullableFloatColumn("change_s_per_year", "Downtime minus today's; null for `today`."),
+      unit: "s/year",
+    },
     ...boundColumns("change_", "the change"),
     { ...textColumn("verdict", "The worst verdict on any SLO; null without SLOs."), nullable: true },
-    amountColumn("cost_per_year", "Cost of hosts and licenses per year; null without a price sheet."),
+    nullableFloatColumn("cost_per_year", "Cost of hosts and licenses per year; null without a price sheet."),
     { name: "replications", type: "uint32", description: "Number of replications." },
   ],
 });

@@ -4,7 +4,7 @@ import type { Interval } from "../../statistics/interval.ts";
 export type Estimate = Pick<Interval, "estimate" | "lower" | "upper">;
 
 /** An estimate and its interval as text. `interval` is empty if there is none. */
-export interface Formatted {
+export interface FormattedEstimate {
   readonly estimate: string;
   readonly interval: string;
 }

@@ -1,9 +1,9 @@
 /** Formats numbers for display, with a unit and as many digits as their confidence interval supports. */
 import { withSeparators } from "./digits.ts";
-import type { Estimate, Formatted } from "./estimate.ts";
-import { formatRoughInterval, formatRoughValue, TIME } from "./rough.ts";
+import type { Estimate, FormattedEstimate } from "./estimate.ts";
+import { formatRoughInterval, formatRoughValue, TIME_SCALE } from "./rough.ts";
 
-export type { Estimate, Formatted };
+export type { Estimate, FormattedEstimate };
 
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;
@@ -26,7 +26,7 @@ export function pluralize(count: number, singular: string, plural = `${singular}
  * Formats an expected count, which may be fractional. A non-integer below 100 gets two significant digits:
  * `0.034`.
  */
-export function formatExpected(value: number): string {
+export function formatExpectedCount(value: number): string {
   return Number.isInteger(value) || value >= 100
     ? formatCount(value)
     : withSeparators(value, { maximumSignificantDigits: 2 });
@@ -63,15 +63,18 @@ function twoUnits(
  * Formats an availability as `99.987 %` with the interval `99.985 … 99.989 %`. If no outage was observed, it
  * gives only a lower bound such as `above 99.97 %`, never 100 %.
  */
-export function formatAvailability(availability: Estimate): Formatted {
-  return formatAvailabilityWith(availability, " %");
+export function formatAvailability(availability: Estimate): FormattedEstimate {
+  return formatAvailabilityWithSuffix(availability, " %");
 }
 
 /**
  * Formats an availability like `formatAvailability`, but with `suffix` instead of " %" after the upper bound
  * of the interval.
  */
-export function formatAvailabilityWith({ estimate, lower, upper }: Estimate, suffix: string): Formatted {
+export function formatAvailabilityWithSuffix(
+  { estimate, lower, upper }: Estimate,
+  suffix: string,
+): FormattedEstimate {
   const decimals = decimalsFor(((upper - lower) / 2) * 100);
   if (estimate === 1)
     return { estimate: "no outage seen", interval: `above ${percentBelow(lower, decimals, "down")} %` };
@@ -99,7 +102,7 @@ export function formatWholePercent(share: number): string {
  * estimate of 0 gives `none seen` and an interval such as `below 3 %`. An estimate of 1 gives `all seen` and
  * an interval such as `above 97 %`. A fraction below 1 never rounds to 100 %.
  */
-export function formatShare({ estimate, lower, upper }: Estimate): Formatted {
+export function formatShare({ estimate, lower, upper }: Estimate): FormattedEstimate {
   const decimals = decimalsFor(((upper - lower) / 2) * 100);
   if (estimate >= 1)
     return { estimate: "all seen", interval: `above ${percentBelow(lower, decimals, "nearest")} %` };
@@ -128,7 +131,7 @@ function shareDecimals(share: number, supported: number): number {
  * is shown as 100 % with its lower bound, because a figure such as 99.98 % could be mistaken for an
  * availability.
  */
-export function formatShareOfTotal(share: Estimate): Formatted {
+export function formatShareOfTotal(share: Estimate): FormattedEstimate {
   const { estimate, lower, upper } = share;
   const decimals = Math.min(1, decimalsFor(((upper - lower) / 2) * 100));
   if (estimate >= 0.9995) {
@@ -143,7 +146,7 @@ export function formatShareOfTotal(share: Estimate): Formatted {
 /**
  * Formats a count or rate with its interval. An estimate of zero is shown as "none seen" with an upper bound.
  */
-export function formatNumber({ estimate, lower, upper }: Estimate): Formatted {
+export function formatNumberInterval({ estimate, lower, upper }: Estimate): FormattedEstimate {
   const step = stepFor((upper - lower) / 2, estimate);
   const text = (value: number) => rounded(value, step);
   if (estimate === 0 && lower === 0)
@@ -152,29 +155,29 @@ export function formatNumber({ estimate, lower, upper }: Estimate): Formatted {
 }
 
 /** Formats an availability in nines with two decimals, because a third decimal has no practical use. */
-export function formatNines({ estimate, lower, upper }: Estimate): Formatted {
+export function formatNines({ estimate, lower, upper }: Estimate): FormattedEstimate {
   const text = (value: number) => value.toFixed(2);
   if (!Number.isFinite(estimate)) return { estimate: "no outage seen", interval: `above ${text(lower)}` };
   return { estimate: text(estimate), interval: range(lower, upper, text) };
 }
 
 /** Formats a duration in seconds and its interval in one unit, with the digits that the interval supports. */
-export function formatDurationInterval(duration: Estimate): Formatted {
+export function formatDurationInterval(duration: Estimate): FormattedEstimate {
   const { estimate, lower, upper } = duration;
-  const time = (seconds: number): string => formatRoughValue(seconds, TIME);
+  const time = (seconds: number): string => formatRoughValue(seconds, TIME_SCALE);
   if (estimate === 0 && lower === 0) return noneSeen(upper, time);
-  if ([estimate, lower, upper].every(Number.isFinite)) return formatRoughInterval(duration, TIME);
+  if ([estimate, lower, upper].every(Number.isFinite)) return formatRoughInterval(duration, TIME_SCALE);
   const text = Number.isFinite(estimate) ? time(estimate) : "beyond the horizon";
   return { estimate: text, interval: range(lower, upper, time) };
 }
 
 /** Formats a difference of durations in seconds, with signs: `−41 min` and `−70 … +12`. */
-export function formatDurationChange(change: Estimate): Formatted {
-  return formatRoughInterval(change, TIME, "+");
+export function formatDurationChange(change: Estimate): FormattedEstimate {
+  return formatRoughInterval(change, TIME_SCALE, "+");
 }
 
 /** Formats a difference between two numbers, with signs on the estimate and on the bounds of its interval. */
-export function formatNumberChange(change: Estimate): Formatted {
+export function formatNumberChange(change: Estimate): FormattedEstimate {
   // Choose the number of digits from the width of the interval, not from the estimate, which may differ from
   // zero only by floating-point error.
   const halfWidth = (change.upper - change.lower) / 2;
@@ -183,7 +186,10 @@ export function formatNumberChange(change: Estimate): Formatted {
 }
 
 /** Formats a difference and its interval with signs. `text` formats the absolute values. */
-function formatChange({ estimate, lower, upper }: Estimate, text: (value: number) => string): Formatted {
+function formatChange(
+  { estimate, lower, upper }: Estimate,
+  text: (value: number) => string,
+): FormattedEstimate {
   const signed = (value: number) => {
     const size = text(Math.abs(value));
     const isZero = !/[1-9]/.test(size);
@@ -205,7 +211,10 @@ export function formatMoney(amount: number, currency: string): string {
 }
 
 /** Formats an amount of money and its interval in the same unit. */
-export function formatMoneyInterval({ estimate, lower, upper }: Estimate, currency: string): Formatted {
+export function formatMoneyInterval(
+  { estimate, lower, upper }: Estimate,
+  currency: string,
+): FormattedEstimate {
   if (!(estimate > 0)) return noneSeen(upper, (amount) => formatMoney(amount, currency));
   const { unit, factor } = moneyUnit(estimate, currency);
   const step = stepFor((upper - lower) / 2 / factor, estimate / factor);
@@ -220,13 +229,13 @@ function moneyUnit(amount: number, currency: string): { unit: string; factor: nu
 }
 
 /** Formats an elapsed or remaining wall-clock time for progress output: `4 s`, `12 min`. */
-export function formatWait(seconds: number): string {
+export function formatProgressTime(seconds: number): string {
   if (seconds < 1) return "less than 1 s";
   const whole = Math.round(seconds);
   return whole < 10 ? `${whole} s` : formatDuration(whole);
 }
 
-function noneSeen(upper: number, text: (value: number) => string): Formatted {
+function noneSeen(upper: number, text: (value: number) => string): FormattedEstimate {
   return { estimate: "none seen", interval: Number.isFinite(upper) ? `below ${text(upper)}` : "" };
 }
 

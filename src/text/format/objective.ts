@@ -4,16 +4,16 @@ import type { BudgetObjective, RecoveryObjective, YearObjective } from "../../mo
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { DAY, HOUR, YEAR } from "../units.ts";
 import {
-  type Formatted,
+  type FormattedEstimate,
   formatCount,
   formatDuration,
   formatDurationInterval,
   formatExactPercent,
-  formatNumber,
+  formatNumberInterval,
 } from "./format.ts";
 
 /** Formats a percentile of annual downtime, given in seconds: `4 h 10 min`, or `no outage`. */
-export function formatYearDowntime(downtime: Interval): Formatted {
+export function formatYearDowntime(downtime: Interval): FormattedEstimate {
   if (downtime.estimate > 0) return formatDurationInterval(downtime);
   const { interval } = formatDurationInterval(downtime);
   return { estimate: "no outage", interval: downtime.upper === 0 ? "" : interval };
@@ -23,8 +23,8 @@ export function formatYearDowntime(downtime: Interval): Formatted {
  * Formats the remaining share of an error budget and its interval, as in `72 %` and `65 … 78 %`. An exceeded
  * budget is negative: `−12 %`.
  */
-export function formatShareLeft(share: Interval): Formatted {
-  const { estimate, interval } = formatNumber(scaleInterval(share, 100));
+export function formatBudgetShareLeft(share: Interval): FormattedEstimate {
+  const { estimate, interval } = formatNumberInterval(scaleInterval(share, 100));
   const percent = (text: string) => (text === "" ? "" : `${text.replaceAll("-", "−")} %`);
   return { estimate: percent(estimate), interval: percent(interval) };
 }

@@ -2,31 +2,31 @@
 
 import { DAY, HOUR } from "../units.ts";
 import { withSeparators } from "./digits.ts";
-import type { Estimate, Formatted } from "./estimate.ts";
+import type { Estimate, FormattedEstimate } from "./estimate.ts";
 
 /**
  * A function that converts a non-negative value to a suitable unit, and returns the number and the unit's
  * suffix.
  */
-export type Scale = (value: number) => readonly [number: number, unit: string];
+export type UnitScale = (value: number) => readonly [number: number, unit: string];
 
 /** The scale that expresses a duration in seconds, minutes, hours or days, depending on its size. */
-export const TIME: Scale = (seconds) => {
+export const TIME_SCALE: UnitScale = (seconds) => {
   if (seconds < 99.5) return [seconds, " s"];
   if (seconds < 99.5 * 60) return [seconds / 60, " min"];
   return seconds < 3 * DAY ? [seconds / HOUR, " h"] : [seconds / DAY, " d"];
 };
 
-export const UNITLESS: Scale = (value) => [value, ""];
+export const UNITLESS_SCALE: UnitScale = (value) => [value, ""];
 
-export const PERCENT: Scale = (share) => [100 * share, " %"];
+export const PERCENT_SCALE: UnitScale = (share) => [100 * share, " %"];
 
-function withoutUnit(scale: Scale): Scale {
+function withoutUnit(scale: UnitScale): UnitScale {
   return (value) => [scale(value)[0], ""];
 }
 
 /** Returns the scale that expresses an amount in units, thousands or millions of `currency`. */
-export function money(currency: string): Scale {
+export function moneyScale(currency: string): UnitScale {
   return (amount) => {
     if (amount < 999.5) return [amount, ` ${currency}`];
     return amount < 9_999_500 ? [amount / 1e3, ` k${currency}`] : [amount / 1e6, ` M${currency}`];
@@ -37,7 +37,7 @@ export function money(currency: string): Scale {
  * Formats `value` with `digits` significant digits, as in `4.1 h`. If the integer part is longer, it uses
  * more significant digits, up to four, as in `−282 kEUR`.
  */
-export function formatRoughValue(value: number, scale: Scale, digits = 2): string {
+export function formatRoughValue(value: number, scale: UnitScale, digits = 2): string {
   const [number, unit] = scale(Math.abs(value));
   const whole = String(Math.round(number)).length;
   const text = withSeparators(number, {
@@ -74,9 +74,9 @@ function marginOf({ estimate, lower, upper }: Estimate): number {
  */
 export function formatRoughInterval(
   { estimate, lower, upper }: Estimate,
-  scale: Scale,
+  scale: UnitScale,
   plus = "",
-): Formatted {
+): FormattedEstimate {
   const halfWidth = (upper - lower) / 2;
   const sign = (value: number): string => (value > 0 ? plus : "");
   if (!(halfWidth > 0 && Number.isFinite(halfWidth)))
@@ -100,7 +100,7 @@ export function formatRoughInterval(
  * Returns a scale that expresses every value in the unit chosen for the estimate. Returns undefined if a
  * bound of the interval would be a very small or very large number in that unit.
  */
-function commonScale({ estimate, lower, upper }: Estimate, scale: Scale): Scale | undefined {
+function commonScale({ estimate, lower, upper }: Estimate, scale: UnitScale): UnitScale | undefined {
   const [number, unit] = scale(Math.abs(estimate));
   const size = number === 0 ? 1 : Math.abs(estimate) / number;
   const fits = (bound: number): boolean =>
@@ -112,7 +112,7 @@ function commonScale({ estimate, lower, upper }: Estimate, scale: Scale): Scale 
  * Formats an estimate without printing its interval. The estimate normally has two significant digits, or
  * only one if the interval is wide. For example, 4.73 ± 0.2 gives "4.7", and 4.73 ± 4 gives "5".
  */
-export function roughEstimate(value: Estimate, scale: Scale): string {
+export function roughEstimate(value: Estimate, scale: UnitScale): string {
   const margin = marginOf(value);
   return margin > 0
     ? formatSupportedDigits(value.estimate, margin, scale, 2)
@@ -126,7 +126,12 @@ export function roughEstimate(value: Estimate, scale: Scale): string {
  * A second significant digit is kept unless the first is uncertain by 3 or more: 47 ± 20 gives "47", but 47 ±
  * 30 gives "50". `maxDigits` limits the significant digits, but only by removing decimals.
  */
-function formatSupportedDigits(value: number, halfWidth: number, scale: Scale, maxDigits: number): string {
+function formatSupportedDigits(
+  value: number,
+  halfWidth: number,
+  scale: UnitScale,
+  maxDigits: number,
+): string {
   const [number, unit] = scale(Math.abs(value));
   if (number === 0) return `0${unit}`;
   const error = (halfWidth * number) / Math.abs(value);
@@ -144,7 +149,7 @@ function formatSupportedDigits(value: number, halfWidth: number, scale: Scale, m
 }
 
 /** Formats the bounds of an interval as `3 to 40 min` or `50 s to 4 min`. */
-export function formatBoundsRange({ lower, upper }: Estimate, scale: Scale): string {
+export function formatBoundsRange({ lower, upper }: Estimate, scale: UnitScale): string {
   const [low, high] = [formatRoughValue(lower, scale), formatRoughValue(upper, scale)];
   if (low === high) return low;
   return `${lower === 0 || scale(lower)[1] === scale(upper)[1] ? formatRoughValue(lower, withoutUnit(scale)) : low} to ${high}`;
@@ -154,14 +159,14 @@ export function formatBoundsRange({ lower, upper }: Estimate, scale: Scale): str
  * The smallest probability that is shown in plain decimal notation. A smaller one is shown as a bound, such
  * as `< 0.01 %`, or with an exponent.
  */
-export const CHANCE_MIN = 0.0001;
+export const DECIMAL_CHANCE_MIN = 0.0001;
 
 /**
  * Formats a probability as `64 %` or `0.3 %`, never as 0 or 100 %. If `width`, the width of its confidence
  * interval, is large, only one digit is shown.
  */
 export function roughChance(chance: number, width = 0): string {
-  if (chance < CHANCE_MIN) return "< 0.01 %";
+  if (chance < DECIMAL_CHANCE_MIN) return "< 0.01 %";
   if (chance > 0.99) return "> 99 %";
   const isVague = chance < 0.01 || width / 2 >= 3 * 10 ** Math.floor(Math.log10(chance));
   return `${Math.min(99, Number((100 * chance).toPrecision(isVague ? 1 : 2)))} %`;
@@ -171,13 +176,13 @@ export function roughChance(chance: number, width = 0): string {
  * Formats an estimated probability as a single figure, without its interval. If the estimate is close to 0 or
  * 1, a confidence bound is shown instead, such as `< 3 %` or `> 97 %`.
  */
-export function chanceOrBound({ estimate, lower, upper }: Estimate): string {
+export function formatChanceOrBound({ estimate, lower, upper }: Estimate): string {
   if (estimate > 0.99) return lower < 0.5 ? "all seen" : `> ${Math.min(99, Math.floor(100 * lower))} %`;
-  if (estimate >= CHANCE_MIN) return roughChance(estimate, upper - lower);
-  return upper > 0.99 ? "none seen" : `< ${roughChance(Math.max(upper, CHANCE_MIN))}`;
+  if (estimate >= DECIMAL_CHANCE_MIN) return roughChance(estimate, upper - lower);
+  return upper > 0.99 ? "none seen" : `< ${roughChance(Math.max(upper, DECIMAL_CHANCE_MIN))}`;
 }
 
 /** Joins an estimate and its interval into one string: `4.1 h (3.9 … 4.2)`. */
-export function joinEstimateAndInterval({ estimate, interval }: Formatted): string {
+export function joinEstimateAndInterval({ estimate, interval }: FormattedEstimate): string {
   return interval === "" ? estimate : `${estimate} (${interval})`;
 }

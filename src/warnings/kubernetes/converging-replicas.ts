@@ -10,13 +10,13 @@ import { grouped } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
 import {
   fatalLossesIn,
-  fewestFatalLosses,
+  minMembersLostToFail,
   type RedundantGroup,
   redundantGroupsIn,
 } from "../single-points/fatal-losses.ts";
-import { SinglePoints } from "../single-points/single-points.ts";
+import { SinglePointFinder } from "../single-points/single-points.ts";
 import type { ScenarioFinding } from "../warning.ts";
-import { keysOf, type PodCluster, type PodGroup } from "./pod-clusters.ts";
+import { type PodCluster, type PodGroup, workloadKeysOf } from "./pod-clusters.ts";
 import { VmMoves } from "./vm-moves.ts";
 
 /**
@@ -35,7 +35,7 @@ export function convergingReplicaWarnings(
   const vmGroups = [...new Set(cluster.hosts.flatMap((node) => moves.groupOf(node) ?? []))];
   const movers = new Map(vmGroups.map((group) => [group, moves.moversOf(group)]));
   if (vmGroups.every((group) => movers.get(group) === undefined)) return [];
-  const { certain, possible } = fatalLossesIn(model, new SinglePoints(model));
+  const { certain, possible } = fatalLossesIn(model, new SinglePointFinder(model));
   const reported = new Set(
     [
       ...certain.map(({ of, point }) => ({ of, point })),
@@ -73,7 +73,7 @@ export function convergingReplicaWarnings(
     moved_by: movers.get(group) as string,
     fix: isRuleEnough ? ("rule" as const) : ("node group" as const),
   };
-  const parts = keysOf(atRisk.map(({ pods }) => pods));
+  const parts = workloadKeysOf(atRisk.map(({ pods }) => pods));
   return [{ code: "replicas-can-converge", parts, figures, path: atRisk[0].pods.path, atKey: true }];
 }
 
@@ -103,5 +103,5 @@ function canConverge(
       .sort((a, b) => b - a)
       .slice(0, limit)
       .reduce((sum, count) => sum + count, 0);
-  return [...podsOnHost.values()].some((counts) => sumOfLargest(counts) >= fewestFatalLosses(of));
+  return [...podsOnHost.values()].some((counts) => sumOfLargest(counts) >= minMembersLostToFail(of));
 }

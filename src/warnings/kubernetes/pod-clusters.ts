@@ -44,7 +44,7 @@ export function podClustersOf(scenario: Scenario, model: Model): PodCluster[] {
           path,
           workload,
           replicas,
-          nodes: nodesFor(cluster, workload),
+          nodes: allowedNodesFor(cluster, workload),
         };
       },
     ),
@@ -52,17 +52,17 @@ export function podClustersOf(scenario: Scenario, model: Model): PodCluster[] {
 }
 
 /** Returns the nodes of `cluster` that the node affinity of `workload` allows. */
-export function nodesFor({ hosts }: Cluster, { allowed }: Workload): readonly number[] {
+export function allowedNodesFor({ hosts }: Cluster, { allowed }: Workload): readonly number[] {
   return allowed === undefined ? hosts : hosts.filter((node) => allowed[node] === 1);
 }
 
 /** Returns the distinct scenario keys of `workloads`. */
-export function keysOf(workloads: readonly PodGroup[]): string[] {
+export function workloadKeysOf(workloads: readonly PodGroup[]): string[] {
   return [...new Set(workloads.map(({ key }) => key))];
 }
 
 /** Returns the topology domain with which `node` is labeled in `placement`, or -1 if it has none. */
-export function labelOf(
+export function topologyDomainOfNode(
   model: Model,
   { placeOfHost }: Topology,
   node: number,

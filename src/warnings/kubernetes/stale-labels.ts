@@ -2,7 +2,7 @@
 
 import {
   type SampledPlacement,
-  SMALL_SAMPLE,
+  SMALL_PLACEMENT_SAMPLE_SIZE,
   sampledPlacements,
 } from "../../engine/failure-tests/sampled-placements.ts";
 import { NONE } from "../../kernel/none.ts";
@@ -11,9 +11,9 @@ import type { Model } from "../../model/model.ts";
 import type { Scenario } from "../../scenario/index.ts";
 import type { KeyPath } from "../../scenario/paths.ts";
 import type { GroupSpec } from "../../scenario/schema/workloads.ts";
-import { type FailurePoint, SinglePoints } from "../single-points/single-points.ts";
+import { type FailurePoint, SinglePointFinder } from "../single-points/single-points.ts";
 import type { ScenarioFinding } from "../warning.ts";
-import { keysOf, labelOf, type PodCluster, type PodGroup } from "./pod-clusters.ts";
+import { type PodCluster, type PodGroup, topologyDomainOfNode, workloadKeysOf } from "./pod-clusters.ts";
 import { VmMoves } from "./vm-moves.ts";
 
 const NO_PLACEMENT: SampledPlacement = new Int32Array(0);
@@ -22,7 +22,7 @@ export function staleLabelWarnings(scenario: Scenario, model: Model, pods: PodCl
   const { cluster, topologies, workloads } = pods;
   if (cluster.hosts.every((node) => model.hosts[node].nestedIn === undefined)) return [];
   const moves = new VmMoves(model);
-  const points = new SinglePoints(model);
+  const points = new SinglePointFinder(model);
   const spec = scenario.clusters[cluster.name];
   return topologies.flatMap((topology, index): ScenarioFinding[] => {
     if (topology.followsVm || topology.name === "host") return [];
@@ -51,7 +51,12 @@ export function staleLabelWarnings(scenario: Scenario, model: Model, pods: PodCl
         ? [...users[0].path, keyThatUses(scenario, users[0], topology.name, isZone) as string]
         : ["clusters", cluster.name, spec.zone === undefined ? "hosts" : "zone"];
     return [
-      { code: "stale-node-label", parts: users.length > 0 ? keysOf(users) : [cluster.name], figures, path },
+      {
+        code: "stale-node-label",
+        parts: users.length > 0 ? workloadKeysOf(users) : [cluster.name],
+        figures,
+        path,
+      },
     ];
   });
 }
@@ -72,7 +77,12 @@ function keyThatUses({ clusters }: Scenario, { path, key }: PodGroup, label: str
  * Returns the failure point of the given `family` (a kind of domain, or a cluster of hosts) that contains
  * `host` in `placement`, or -1 if there is none.
  */
-function pointOf(points: SinglePoints, family: string | number, host: number, placement: SampledPlacement) {
+function pointOf(
+  points: SinglePointFinder,
+  family: string | number,
+  host: number,
+  placement: SampledPlacement,
+) {
   const all = points.of({ kind: "host", index: host }, placement, false);
   return all.find((point) => points.familyOf(point) === family) ?? NONE;
 }
@@ -84,14 +94,15 @@ function pointOf(points: SinglePoints, family: string | number, host: number, pl
  */
 function familyBehind(
   model: Model,
-  points: SinglePoints,
+  points: SinglePointFinder,
   topology: Topology,
   nodes: readonly number[],
 ): string | number | undefined {
-  const placements = sampledPlacements(model, SMALL_SAMPLE);
+  const placements = sampledPlacements(model, SMALL_PLACEMENT_SAMPLE_SIZE);
   const labeled = nodes.filter(
     (node) =>
-      model.hosts[node].nestedIn !== undefined && labelOf(model, topology, node, placements[0]) !== NONE,
+      model.hosts[node].nestedIn !== undefined &&
+      topologyDomainOfNode(model, topology, node, placements[0]) !== NONE,
   );
   if (labeled.length === 0) return undefined;
   // The first failure point is the node itself and is skipped. The others are tried from the outermost
@@ -104,7 +115,7 @@ function familyBehind(
   if (families.includes(topology.name)) return topology.name;
   return families.find((family) =>
     placements.every((placement) => {
-      const labels = labeled.map((node) => labelOf(model, topology, node, placement));
+      const labels = labeled.map((node) => topologyDomainOfNode(model, topology, node, placement));
       const places = labeled.map((node) => pointOf(points, family, node, placement));
       const pairs = new Set(labels.map((label, i) => `${label} ${places[i]}`)).size;
       return pairs > 1 && pairs === new Set(labels).size && pairs === new Set(places).size;

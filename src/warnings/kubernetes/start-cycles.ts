@@ -22,7 +22,7 @@ export function startCycleWarnings(model: Model, { workloads }: PodCluster): Sce
  * Finds the workloads whose startup dependency on a DaemonSet goes through a service. Such a dependency
  * ignores which nodes the DaemonSet's pods run on.
  */
-export function agentBehindServiceWarnings(
+export function daemonSetViaServiceWarnings(
   { groups, services, instances }: Model,
   { workloads }: PodCluster,
 ): ScenarioFinding[] {

@@ -3,17 +3,20 @@
  * node that anti-affinity rules out, or for a failed node to release its pods.
  */
 
-import { SMALL_SAMPLE, sampledPlacements } from "../../engine/failure-tests/sampled-placements.ts";
+import {
+  SMALL_PLACEMENT_SAMPLE_SIZE,
+  sampledPlacements,
+} from "../../engine/failure-tests/sampled-placements.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Topology } from "../../model/kubernetes.ts";
 import type { Model } from "../../model/model.ts";
-import type { Resolved } from "../../scenario/index.ts";
+import type { ResolvedScenario } from "../../scenario/index.ts";
 import { pathText } from "../../scenario/paths.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { startsElsewhere } from "../failover.ts";
+import { restartsOnAnotherHost } from "../failover.ts";
 import { pathsOfGroups } from "../placement.ts";
 import type { ScenarioFinding } from "../warning.ts";
-import { keysOf, labelOf, type PodCluster, type PodGroup } from "./pod-clusters.ts";
+import { type PodCluster, type PodGroup, topologyDomainOfNode, workloadKeysOf } from "./pod-clusters.ts";
 import { VmMoves } from "./vm-moves.ts";
 
 /** Finds the disruption budgets that allow no eviction from nodes that the scenario drains. */
@@ -30,7 +33,7 @@ export function blockingBudgetWarnings(model: Model, { workloads }: PodCluster):
   return grouped(strict, firstDrainOf).flatMap(([drained_by, blocking]): ScenarioFinding[] => {
     if (drained_by === undefined) return [];
     const path = [...blocking[0].path, "disruptionBudget"];
-    return [{ code: "budget-blocks-drains", parts: keysOf(blocking), figures: { drained_by }, path }];
+    return [{ code: "budget-blocks-drains", parts: workloadKeysOf(blocking), figures: { drained_by }, path }];
   });
 }
 
@@ -105,15 +108,19 @@ export function fullTopologyWarnings(
       replicas.some((pod) => updated.has(pod)),
   );
   const confined = full.filter(
-    ({ group, replicas }) => replicas.length > 1 && startsElsewhere(model.groups[group], cluster),
+    ({ group, replicas }) => replicas.length > 1 && restartsOnAnotherHost(model.groups[group], cluster),
   );
   const findings: ScenarioFinding[] = [];
   if (stuck.length > 0)
-    findings.push({ code: "update-cannot-proceed", parts: keysOf(stuck), path: [...stuck[0].path, "apart"] });
+    findings.push({
+      code: "update-cannot-proceed",
+      parts: workloadKeysOf(stuck),
+      path: [...stuck[0].path, "apart"],
+    });
   if (confined.length > 0)
     findings.push({
       code: "no-failover-domain",
-      parts: keysOf(confined),
+      parts: workloadKeysOf(confined),
       figures: { instances: confined[0].replicas.length, member_kind: "pod" },
       path: [...confined[0].path, "apart"],
     });
@@ -133,8 +140,8 @@ function mostDomains(model: Model, topology: Topology, nodes: readonly number[])
     });
     return Math.min(nodes.length, new Set(below).size);
   }
-  const counts = sampledPlacements(model, SMALL_SAMPLE).map((placement) => {
-    const labels = new Set(nodes.map((node) => labelOf(model, topology, node, placement)));
+  const counts = sampledPlacements(model, SMALL_PLACEMENT_SAMPLE_SIZE).map((placement) => {
+    const labels = new Set(nodes.map((node) => topologyDomainOfNode(model, topology, node, placement)));
     return labels.has(NONE) ? Infinity : labels.size;
   });
   return Math.max(...counts);
@@ -166,7 +173,7 @@ export function unreleasedPodWarnings(model: Model, { cluster, workloads }: PodC
     const { nestedIn } = hosts[node];
     if (nestedIn === undefined) return true;
     const vms = groups[instances[nestedIn].group];
-    return !startsElsewhere(vms, clusters[vms.cluster]);
+    return !restartsOnAnotherHost(vms, clusters[vms.cluster]);
   };
   // Skip workloads with a local volume. Their pods can run on no other node, so releasing them would not
   // help.
@@ -180,14 +187,17 @@ export function unreleasedPodWarnings(model: Model, { cluster, workloads }: PodC
       nodes.some(staysDown),
   );
   if (waiting.length === 0) return [];
-  return [{ code: "pods-wait-for-node", parts: keysOf(waiting), path: waiting[0].path, atKey: true }];
+  return [{ code: "pods-wait-for-node", parts: workloadKeysOf(waiting), path: waiting[0].path, atKey: true }];
 }
 
 /**
  * Finds the instance groups that have a volume although their cluster uses `recovery: reschedule`, which
  * ignores volumes.
  */
-export function rescheduledVolumeWarnings({ scenario, values }: Resolved, model: Model): ScenarioFinding[] {
+export function rescheduledVolumeWarnings(
+  { scenario, values }: ResolvedScenario,
+  model: Model,
+): ScenarioFinding[] {
   return model.clusters.flatMap(({ name }, cluster): ScenarioFinding[] => {
     if (scenario.clusters[name].recovery.name !== "reschedule") return [];
     const written = values.filter(({ origin }) => origin === "set by you").map(({ path }) => path);

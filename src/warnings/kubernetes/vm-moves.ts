@@ -3,7 +3,7 @@ import { isRebalanced } from "../../model/clusters.ts";
 import type { Model } from "../../model/model.ts";
 import type { Rule } from "../../model/rules.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import { startsElsewhere } from "../failover.ts";
+import { restartsOnAnotherHost } from "../failover.ts";
 
 export class VmMoves {
   readonly #model: Model;
@@ -74,7 +74,7 @@ export class VmMoves {
     ];
     const isVsphere = cluster.platform === "vsphere";
     const restarts =
-      startsElsewhere(groups[group], cluster) && !(isFull && cluster.recovery.respectSeparation);
+      restartsOnAnotherHost(groups[group], cluster) && !(isFull && cluster.recovery.respectSeparation);
     const movers = [
       ...(migratable && !isFull && isRebalanced(cluster) ? [isVsphere ? "DRS" : "load balancing"] : []),
       ...(migratable && !isFull && maintained.some((host) => hosts.includes(host)) ? ["maintenance"] : []),

@@ -14,12 +14,12 @@ import type { ScriptedEvent } from "../../model/script.ts";
 import { hostsForInstances } from "../../model/structure/host-roles.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import { confinedInstances } from "../capacity.ts";
-import { SinglePoints } from "../single-points/single-points.ts";
+import { confinedInstanceCounts } from "../capacity.ts";
+import { SinglePointFinder } from "../single-points/single-points.ts";
 import type { ReasonToSurvive } from "../wording/overload-catalog.ts";
 import type { NeededParts } from "./needed-parts.ts";
 
-export interface DesignFailure extends TestedFailure {
+export interface FailureToSurvive extends TestedFailure {
   readonly basis: ReasonToSurvive;
   /** The names of the lost components as one phrase, which is empty for normal operation. */
   readonly name: string;
@@ -39,14 +39,14 @@ const NAMES_MAX = 3;
  * order of the share of cores lost. `spare` is the number of simultaneous host losses to test even without
  * admission control.
  */
-export function designFailures(
+export function listFailuresToSurvive(
   model: Model,
   needed: NeededParts,
   placement: SampledPlacement,
   spare = 0,
-): DesignFailure[] {
+): FailureToSurvive[] {
   const site = new Site(model, placement);
-  const largestFirst = (failures: readonly DesignFailure[]) => {
+  const largestFirst = (failures: readonly FailureToSurvive[]) => {
     const sizes = new Map(failures.map((failure) => [failure, site.lostShare(failure, needed)]));
     return failures.toSorted((a, b) => Number(sizes.get(b)) - Number(sizes.get(a)));
   };
@@ -74,7 +74,7 @@ class Site {
 
   constructor(model: Model, placement: SampledPlacement) {
     this.#model = model;
-    const points = new SinglePoints(model);
+    const points = new SinglePointFinder(model);
     this.domainsOf = model.hosts.map((_, index) => {
       const all = points.of({ kind: "host", index }, placement, false);
       for (const point of all)
@@ -86,11 +86,11 @@ class Site {
       if (host >= 0) this.load[host] += model.groups[model.instances[instance].group].memory;
   }
 
-  hostsOf({ kind, index }: DesignFailure["points"][number]): readonly number[] {
+  hostsOf({ kind, index }: FailureToSurvive["points"][number]): readonly number[] {
     return this.#dependents.get(kind === "domain" ? index : this.#model.domains.length + index) ?? [];
   }
 
-  failure(basis: ReasonToSurvive, points: DesignFailure["points"]): DesignFailure {
+  failure(basis: ReasonToSurvive, points: FailureToSurvive["points"]): FailureToSurvive {
     const { hosts, domains } = this.#model;
     const names = points.map(({ kind, index }) => (kind === "host" ? hosts : domains)[index].name);
     const lost = new Set(points.flatMap((point) => this.hostsOf(point)));
@@ -101,7 +101,7 @@ class Site {
    * Returns the size of `failure`, for ranking: the share of each needed cluster's cores that it takes out of
    * service, summed over those clusters.
    */
-  lostShare(failure: DesignFailure, { clusters }: NeededParts): number {
+  lostShare(failure: FailureToSurvive, { clusters }: NeededParts): number {
     const { hosts } = this.#model;
     const coresOf = (members: readonly number[]) => members.reduce((sum, host) => sum + hosts[host].cores, 0);
     // A host that is a VM counts only if the failure names it directly. If it goes down with an underlying
@@ -125,10 +125,10 @@ class Site {
  * Returns the host failures to test in a cluster: losses of single hosts, and the simultaneous loss of as
  * many hosts as admission control or `spare` reserves.
  */
-function hostFailures(model: Model, cluster: number, site: Site, spare: number): DesignFailure[] {
+function hostFailures(model: Model, cluster: number, site: Site, spare: number): FailureToSurvive[] {
   const { hosts } = model;
   const members = hostsForInstances(model, model.clusters[cluster]);
-  const confined = confinedInstances(model, members);
+  const confined = confinedInstanceCounts(model, members);
   const largest = members.toSorted(
     (a, b) =>
       hosts[b].memory - hosts[a].memory || hosts[b].cores - hosts[a].cores || site.load[b] - site.load[a],
@@ -223,11 +223,11 @@ function partitions(model: Model, { instances }: NeededParts): number[][][] {
 }
 
 /** Returns each distinct set of scripted faults, maintenance and drains that are in effect together. */
-function scriptedFailures(model: Model, site: Site): DesignFailure[] {
+function scriptedFailures(model: Model, site: Site): FailureToSurvive[] {
   const losses = model.script
     .flatMap((event, index) => scriptedLoss(model, event, index) ?? [])
     .sort((a, b) => a.from - b.from);
-  const failures = new Map<string, DesignFailure>();
+  const failures = new Map<string, FailureToSurvive>();
   let active: ScriptedLoss[] = [];
   for (const loss of losses) {
     active = [...active.filter(({ to }) => to > loss.from), loss];
@@ -246,7 +246,7 @@ function scriptedFailures(model: Model, site: Site): DesignFailure[] {
 }
 
 /** What a scripted event takes out of service from time `from` until `to`, in seconds. */
-interface ScriptedLoss extends Pick<DesignFailure, "points"> {
+interface ScriptedLoss extends Pick<FailureToSurvive, "points"> {
   readonly from: number;
   readonly to: number;
   readonly names: readonly string[];

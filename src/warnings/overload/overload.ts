@@ -5,10 +5,10 @@
  */
 
 import {
-  atPeak,
-  type LoadCondition,
+  type PeakLoadServiceStatus,
   PeakLoadTest,
   withAmpleHosts,
+  withPeakCpuDemand,
 } from "../../engine/failure-tests/peak-load-test.ts";
 import { sampledPlacements } from "../../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
@@ -16,9 +16,9 @@ import { hasObjective, type Service } from "../../model/services.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { ScenarioFinding } from "../warning.ts";
 import type { OverloadFigures } from "../wording/overload-catalog.ts";
-import { designFailures } from "./design-failures.ts";
+import { listFailuresToSurvive } from "./design-failures.ts";
 import { type NeededParts, neededParts } from "./needed-parts.ts";
-import { loadOf, peakUtilizationOf, shortageOf } from "./shortage.ts";
+import { demandAndCapacityOf, peakUtilizationOf, shortageOf } from "./shortage.ts";
 
 /** A failure after which a design cannot carry its load. */
 export interface DesignOverload extends OverloadFigures {
@@ -46,7 +46,7 @@ export function overloadOf(
 ): DesignOverload | undefined {
   const needed = neededParts(original, services);
   if (needed.instances.size === 0) return undefined;
-  const model = atPeak(original);
+  const model = withPeakCpuDemand(original);
   const test = new PeakLoadTest(model);
   const isSmall = model.hosts.length + model.instances.length <= SMALL.components;
   const placements = isSmall && test.isPlacementDrawn ? SMALL.placements : 1;
@@ -67,7 +67,7 @@ function overloadIn(
 ): DesignOverload | undefined {
   const placement = test.begin(replication);
   let ample: PeakLoadTest | undefined;
-  for (const failure of designFailures(model, needed, placement, spare)) {
+  for (const failure of listFailuresToSurvive(model, needed, placement, spare)) {
     const conditions = test.run(failure, services);
     const isHurt = (i: number) => !isAcceptable(conditions[i], model.services[services[i]]);
     if (![...services.keys()].some(isHurt)) continue;
@@ -93,7 +93,7 @@ function overloadIn(
  * Returns whether a service is healthy, or is degraded but has an SLO that allows degraded time. In the
  * second case, the simulation tests that SLO.
  */
-function isAcceptable(condition: LoadCondition, { degraded = 0 }: Service): boolean {
+function isAcceptable(condition: PeakLoadServiceStatus, { degraded = 0 }: Service): boolean {
   return condition === "healthy" || (condition === "degraded" && degraded > 0);
 }
 
@@ -132,15 +132,19 @@ export function failoverOverloadWarnings(
  */
 function isComfortable(original: Model, needed: NeededParts): boolean {
   if (needed.instances.size === 0) return true;
-  const model = atPeak(original);
-  const failures = designFailures(model, needed, sampledPlacements(original, 1)[0]);
+  const model = withPeakCpuDemand(original);
+  const failures = listFailuresToSurvive(model, needed, sampledPlacements(original, 1)[0]);
   return needed.clusters.every((cluster) => {
     const { hosts, instances, placement } = model.clusters[cluster];
     return hostSetsWithConfinedInstances(model, hosts, instances).every((confined) => {
-      const { needed_cores, needed_bytes } = loadOf(model, cluster, [], confined.instances);
+      const { needed_cores, needed_bytes } = demandAndCapacityOf(model, cluster, [], confined.instances);
       return failures.every((failure) => {
         const left = confined.hosts.filter((host) => !failure.hosts.has(host));
-        const ratio = peakUtilizationOf({ ...loadOf(model, cluster, left, []), needed_cores, needed_bytes });
+        const ratio = peakUtilizationOf({
+          ...demandAndCapacityOf(model, cluster, left, []),
+          needed_cores,
+          needed_bytes,
+        });
         const slots = confined.instances.length / (left.length * placement.maxPerHost);
         return left.length === 0 || Math.max(ratio, slots) <= COMFORTABLE;
       });

@@ -18,9 +18,9 @@ const ROUNDING = 1e-9;
 /**
  * Returns the cores and memory that `hosts` provide, and the amounts that `instances` need. The need is the
  * sum of their reservations. If the cluster simulates contention, it is the larger of that sum and their
- * demand. `model` must come from `atPeak`.
+ * demand. `model` must come from `withPeakCpuDemand`.
  */
-export function loadOf(
+export function demandAndCapacityOf(
   model: Model,
   cluster: number,
   hosts: readonly number[],
@@ -58,7 +58,10 @@ export function shortageOf(
     model.clusters[cluster].instances.filter((instance) => ample.phase[instance] === RUNNING);
   const ofClusters = needed.clusters.flatMap((cluster) => {
     const hosts = hostsForInstances(model, model.clusters[cluster]).filter((host) => actual.isServing(host));
-    return excessOf(model.clusters[cluster].name, loadOf(model, cluster, hosts, running(cluster)));
+    return excessOf(
+      model.clusters[cluster].name,
+      demandAndCapacityOf(model, cluster, hosts, running(cluster)),
+    );
   });
   const unplaced = needed.clusters.flatMap((cluster) => {
     const { length } = running(cluster).filter(
@@ -71,7 +74,7 @@ export function shortageOf(
     .filter((host) => host >= 0 && actual.isServing(host))
     .flatMap((host) => {
       const { name, cluster } = model.hosts[host];
-      const load = loadOf(model, cluster, [host], actual.instancesOn(host));
+      const load = demandAndCapacityOf(model, cluster, [host], actual.instancesOn(host));
       return excessOf(model.clusters[cluster].name, load).map((excess) => ({ ...excess, host: name }));
     })
     .sort((a, b) => peakUtilizationOf(b) - peakUtilizationOf(a));
@@ -82,7 +85,7 @@ export function shortageOf(
  * Returns a one-element list with the needed and available amounts of each resource that is short, or an
  * empty list if there is no shortage.
  */
-function excessOf(cluster: string, load: ReturnType<typeof loadOf>): CapacityShortage[] {
+function excessOf(cluster: string, load: ReturnType<typeof demandAndCapacityOf>): CapacityShortage[] {
   const { needed_cores, cores, needed_bytes, capacity_bytes } = load;
   const cpu = needed_cores > cores * (1 + ROUNDING) && { needed_cores, cores };
   const memory = needed_bytes > capacity_bytes * (1 + ROUNDING) && { needed_bytes, capacity_bytes };

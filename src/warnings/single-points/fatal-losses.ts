@@ -13,7 +13,7 @@ import { hasObjective, type Part, type Term } from "../../model/services.ts";
 import { majority } from "../../model/structure/terms.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { PlacementShare } from "../wording/placement-share.ts";
-import type { FailurePoint, SinglePoints } from "./single-points.ts";
+import type { FailurePoint, SinglePointFinder } from "./single-points.ts";
 
 /**
  * A set of components that keeps working when some of its members are lost: a quorum, or a k-of-n requirement
@@ -70,7 +70,7 @@ export interface FatalLosses {
 const LOSSES = new WeakMap<Model, FatalLosses>();
 
 /** Returns the single points of failure of `model`. They are cached, because several checks use them. */
-export function fatalLossesIn(model: Model, points: SinglePoints): FatalLosses {
+export function fatalLossesIn(model: Model, points: SinglePointFinder): FatalLosses {
   const losses = LOSSES.get(model) ?? findLosses(model, points);
   LOSSES.set(model, losses);
   return losses;
@@ -90,7 +90,7 @@ function isMovable({ hosts }: Model, { kind, index }: Part): boolean {
   return kind === "instance" || (kind === "host" && hosts[index].nestedIn !== undefined);
 }
 
-function findLosses(model: Model, points: SinglePoints): FatalLosses {
+function findLosses(model: Model, points: SinglePointFinder): FatalLosses {
   const redundant = [...redundantGroupsIn(model), ...monitorsIn(model)];
   const sample = sampledPlacements(model, placementsExamined(model));
   const certain: FatalLoss[] = [];
@@ -105,7 +105,7 @@ function findLosses(model: Model, points: SinglePoints): FatalLosses {
       // all points of the kind are reported together as one possible loss.
       const isCertain = (tally: PointTally) => (varies ? sameKind.every(isAlways) : isAlways(tally));
       for (const { point, lost, isDistinct } of sameKind.filter(isCertain))
-        if (isDistinct) certain.push({ point, of, lost: varies ? fewestFatalLosses(of) : lost, varies });
+        if (isDistinct) certain.push({ point, of, lost: varies ? minMembersLostToFail(of) : lost, varies });
       const sometimes = sameKind.filter((tally) => !isCertain(tally));
       if (!sometimes.some(({ isDistinct }) => isDistinct)) continue;
       possible.push({
@@ -120,7 +120,7 @@ function findLosses(model: Model, points: SinglePoints): FatalLosses {
 }
 
 /** Returns the smallest number of members whose loss takes down a redundant group. */
-export function fewestFatalLosses({ parts, need }: RedundantGroup): number {
+export function minMembersLostToFail({ parts, need }: RedundantGroup): number {
   return parts.length - need + 1;
 }
 
@@ -157,7 +157,7 @@ function monitorsIn({ stores }: Model): RedundantGroup[] {
 
 function talliesOf(
   of: RedundantGroup,
-  points: SinglePoints,
+  points: SinglePointFinder,
   placements: readonly SampledPlacement[],
 ): PointTally[] {
   const tallies = new Map<FailurePoint, PointTally>();
@@ -188,7 +188,7 @@ function talliesOf(
  */
 function fatalPointsOf(
   of: RedundantGroup,
-  points: SinglePoints,
+  points: SinglePointFinder,
   placement: SampledPlacement,
 ): [FailurePoint, number[]][] {
   const taken = new Map<FailurePoint, number[]>();
@@ -200,5 +200,5 @@ function fatalPointsOf(
     if (part.kind !== "instance") continue;
     for (const point of points.of(part, placement)) if (points.isArray(point)) take(point, member);
   }
-  return [...taken].filter(([, members]) => members.length >= fewestFatalLosses(of));
+  return [...taken].filter(([, members]) => members.length >= minMembersLostToFail(of));
 }

@@ -8,7 +8,7 @@ import type { Model } from "../../model/model.ts";
 import type { Part } from "../../model/services.ts";
 import { singlePointsOfTerms, termsOf } from "../../model/structure/terms.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { type FailurePoint, SinglePoints } from "./single-points.ts";
+import { type FailurePoint, SinglePointFinder } from "./single-points.ts";
 
 const PLACEMENTS = 32;
 
@@ -57,7 +57,7 @@ export function gainedSinglePoints(
 }
 
 function pointsByService(model: Model): Map<string, ServicePoints> {
-  const points = new SinglePoints(model);
+  const points = new SinglePointFinder(model);
   const finders = sampledPlacements(model, PLACEMENTS).map((placement) =>
     fatalPoints(model, points, placement),
   );
@@ -88,7 +88,7 @@ function pointsByService(model: Model): Map<string, ServicePoints> {
  */
 function fatalPoints(
   model: Model,
-  points: SinglePoints,
+  points: SinglePointFinder,
   placement: SampledPlacement,
 ): (part: Part) => readonly FailurePoint[] {
   const ofService: FailurePoint[][] = [];

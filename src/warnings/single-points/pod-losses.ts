@@ -6,7 +6,7 @@ import type { Model } from "../../model/model.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { WarningFinding } from "../catalog.ts";
 import type { FatalLoss, FatalLosses, PossibleLoss, RedundantGroup } from "./fatal-losses.ts";
-import type { FailurePoint, SinglePoints } from "./single-points.ts";
+import type { FailurePoint, SinglePointFinder } from "./single-points.ts";
 
 /**
  * The maximum number of workloads that get their own warnings for each kind of host or domain. The rest share
@@ -26,7 +26,12 @@ export function podGroupOf({ instances, groups }: Model, { parts }: RedundantGro
  * Returns the noun that a warning about the pods of `group` uses for `point`, such as "node", "hypervisor" or
  * "rack".
  */
-export function nounForPods(model: Model, points: SinglePoints, group: number, point: FailurePoint): string {
+export function nounForPods(
+  model: Model,
+  points: SinglePointFinder,
+  group: number,
+  point: FailurePoint,
+): string {
   const family = points.familyOf(point);
   if (typeof family === "string") return family;
   if (family === model.groups[group].cluster) return "node";
@@ -41,7 +46,7 @@ export function nounForPods(model: Model, points: SinglePoints, group: number, p
  */
 export function summarizePodLosses(
   model: Model,
-  points: SinglePoints,
+  points: SinglePointFinder,
   { certain, possible }: FatalLosses,
 ): { described: FatalLosses; summaries: WarningFinding[] } {
   const ofPods = [

@@ -8,12 +8,12 @@ import { sampledPlacements } from "../../engine/failure-tests/sampled-placements
 import type { Workload } from "../../model/kubernetes.ts";
 import type { Model } from "../../model/model.ts";
 import { pluralize } from "../../text/format/format.ts";
-import { nodesFor } from "../kubernetes/pod-clusters.ts";
+import { allowedNodesFor } from "../kubernetes/pod-clusters.ts";
 import { VmMoves } from "../kubernetes/vm-moves.ts";
 import { adviceToSetRules, type RuleAdvice } from "./rule-advice.ts";
-import { type FailurePoint, SinglePoints } from "./single-points.ts";
+import { type FailurePoint, SinglePointFinder } from "./single-points.ts";
 
-/** The helper functions that `PodRules` borrows from `PreventiveRules`, which gives the advice for VMs. */
+/** The helper functions that `PodRuleAdvisor` borrows from `PlacementRuleAdvisor`, which gives the advice for VMs. */
 export interface RuleAdviceHelpers {
   /** Returns the key of an instance group in the scenario. */
   readonly keyOf: (group: number) => string;
@@ -37,17 +37,17 @@ const UNTIL_MOVED = "which holds only until a VM moves";
  * Suggests the placement rules that keep one node, hypervisor or domain from taking down a Kubernetes
  * workload.
  */
-export class PodRules {
+export class PodRuleAdvisor {
   readonly #model: Model;
   readonly #words: RuleAdviceHelpers;
   readonly #moves: VmMoves;
-  readonly #points: SinglePoints;
+  readonly #points: SinglePointFinder;
 
   constructor(model: Model, words: RuleAdviceHelpers) {
     this.#model = model;
     this.#words = words;
     this.#moves = new VmMoves(model);
-    this.#points = new SinglePoints(model);
+    this.#points = new SinglePointFinder(model);
   }
 
   /**
@@ -58,7 +58,7 @@ export class PodRules {
   adviceFor(group: number, point: FailurePoint, tolerated: number): RuleAdvice | undefined {
     const { domains, hosts, groups, clusters } = this.#model;
     const cluster = clusters[groups[group].cluster];
-    const nodes = nodesFor(cluster, groups[group].workload as Workload);
+    const nodes = allowedNodesFor(cluster, groups[group].workload as Workload);
     const host = hosts[point - domains.length];
     const isNode = host?.cluster === groups[group].cluster;
     const key = domains[point]?.level ?? (isNode ? "host" : "hypervisor");

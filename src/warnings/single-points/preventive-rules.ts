@@ -2,18 +2,18 @@
 
 import type { Model } from "../../model/model.ts";
 import { hostsForInstances } from "../../model/structure/host-roles.ts";
-import { locationsOf, withEnclosing } from "../../scenario/compile/domains/domain-graph.ts";
-import { fewestFatalLosses, type RedundantGroup } from "./fatal-losses.ts";
-import { PodRules } from "./pod-rules.ts";
+import { locationsOf, withAncestorDomains } from "../../scenario/compile/domains/domain-graph.ts";
+import { minMembersLostToFail, type RedundantGroup } from "./fatal-losses.ts";
+import { PodRuleAdvisor } from "./pod-rules.ts";
 import { adviceToSetRules, type RuleAdvice } from "./rule-advice.ts";
 import type { FailurePoint } from "./single-points.ts";
 
-export class PreventiveRules {
+export class PlacementRuleAdvisor {
   readonly #model: Model;
   readonly #instancesOf: number[][];
   /** The services that have their own copies of instance groups (scenario key `per`). */
   readonly #tenants: ReadonlySet<string>;
-  readonly #pods: PodRules;
+  readonly #pods: PodRuleAdvisor;
   readonly #advice = new Map<string, RuleAdvice | undefined>();
 
   constructor(model: Model) {
@@ -21,7 +21,7 @@ export class PreventiveRules {
     this.#instancesOf = model.groups.map(() => []);
     for (const [instance, { group }] of model.instances.entries()) this.#instancesOf[group].push(instance);
     this.#tenants = new Set(model.services.flatMap(({ name, oneOf }) => (oneOf === undefined ? [] : name)));
-    this.#pods = new PodRules(model, {
+    this.#pods = new PodRuleAdvisor(model, {
       keyOf: (group) => this.#keyOf(group),
       sizeOf: (group) => this.#instancesOf[group].length,
       countDomains: (hosts, eligible, level) => this.#countDomains(hosts, eligible, level),
@@ -46,9 +46,9 @@ export class PreventiveRules {
     if (carriers.length < of.parts.length) return undefined;
     const { domains, hosts } = this.#model;
     const kind = domains[point]?.level ?? hosts[point - domains.length].cluster;
-    const key = JSON.stringify([this.groupKeysOf(of), kind, fewestFatalLosses(of)]);
+    const key = JSON.stringify([this.groupKeysOf(of), kind, minMembersLostToFail(of)]);
     if (!this.#advice.has(key))
-      this.#advice.set(key, this.#advise(carriers, point, fewestFatalLosses(of) - 1, []));
+      this.#advice.set(key, this.#advise(carriers, point, minMembersLostToFail(of) - 1, []));
     return this.#advice.get(key);
   }
 
@@ -110,7 +110,7 @@ export class PreventiveRules {
       const own = locationsOf(model.domains, requirements).filter(hasLevel);
       return own.length > 0
         ? own
-        : withEnclosing(
+        : withAncestorDomains(
             model,
             requirements.flatMap(({ domains }) => domains),
           ).filter(hasLevel);

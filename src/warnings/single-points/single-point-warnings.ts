@@ -7,14 +7,14 @@ import { toWarning, type Warning } from "../warning.ts";
 import {
   type FatalLoss,
   fatalLossesIn,
-  fewestFatalLosses,
+  minMembersLostToFail,
   type PossibleLoss,
   type RedundantGroup,
 } from "./fatal-losses.ts";
 import { nounForPods, podGroupOf, summarizePodLosses } from "./pod-losses.ts";
-import { PreventiveRules } from "./preventive-rules.ts";
+import { PlacementRuleAdvisor } from "./preventive-rules.ts";
 import type { RuleAdvice } from "./rule-advice.ts";
-import { type FailurePoint, SinglePoints } from "./single-points.ts";
+import { type FailurePoint, SinglePointFinder } from "./single-points.ts";
 import { storageSinglePoints } from "./storage-single-points.ts";
 
 /**
@@ -23,8 +23,8 @@ import { storageSinglePoints } from "./storage-single-points.ts";
  * placements, and then those of storage.
  */
 export function singlePointWarnings(model: Model): Warning[] {
-  const points = new SinglePoints(model);
-  const rules = new PreventiveRules(model);
+  const points = new SinglePointFinder(model);
+  const rules = new PlacementRuleAdvisor(model);
   const { described, summaries } = summarizePodLosses(model, points, fatalLossesIn(model, points));
   const { certain, possible } = described;
   const losses = certain.filter(({ point }) => !points.isArray(point));
@@ -48,8 +48,8 @@ export function singlePointWarnings(model: Model): Warning[] {
 function lossFindings(
   model: Model,
   losses: readonly FatalLoss[],
-  points: SinglePoints,
-  rules: PreventiveRules,
+  points: SinglePointFinder,
+  rules: PlacementRuleAdvisor,
 ): WarningFinding[] {
   const effects = losses.map((loss) => {
     const { point, of, varies } = loss;
@@ -90,8 +90,8 @@ function lossFindings(
 function possibleFindings(
   model: Model,
   losses: readonly PossibleLoss[],
-  points: SinglePoints,
-  rules: PreventiveRules,
+  points: SinglePointFinder,
+  rules: PlacementRuleAdvisor,
 ): WarningFinding[] {
   const keyOf = ({ of, points: [point] }: PossibleLoss) =>
     JSON.stringify([
@@ -114,7 +114,7 @@ function possibleFindings(
       figures: {
         points: names.length,
         relation: relationOf(point, points),
-        ...lossOf({ of, lost: fewestFatalLosses(of) }),
+        ...lossOf({ of, lost: minMembersLostToFail(of) }),
         needed: of.need,
         bound: "lower" as const,
         domain_kind: pods === undefined ? noun : nounForPods(model, points, pods, point),
@@ -132,8 +132,8 @@ function podFigures(
   model: Model,
   of: RedundantGroup,
   point: FailurePoint,
-  points: SinglePoints,
-  rules: PreventiveRules,
+  points: SinglePointFinder,
+  rules: PlacementRuleAdvisor,
 ): { member_kind?: string; workload?: string; nodes?: "different" } & Partial<RuleAdvice> {
   const group = podGroupOf(model, of);
   if (group === undefined) return {};
@@ -164,7 +164,7 @@ function podFigures(
 function arrayFindings(
   uses: readonly FatalLoss[],
   losses: readonly FatalLoss[],
-  points: SinglePoints,
+  points: SinglePointFinder,
 ): WarningFinding[] {
   const reported = new Set(losses.map(({ point }) => point));
   const placeOf = (array: FailurePoint): string | undefined => {
@@ -209,7 +209,7 @@ export interface SinglePointOfFailure {
  * Storage arrays are omitted.
  */
 export function singlePointsOfFailure(model: Model): SinglePointOfFailure[] {
-  const points = new SinglePoints(model);
+  const points = new SinglePointFinder(model);
   return fatalLossesIn(model, points)
     .certain.filter(({ point }) => !points.isArray(point))
     .map((loss) => ({
@@ -223,7 +223,7 @@ export function singlePointsOfFailure(model: Model): SinglePointOfFailure[] {
     }));
 }
 
-function relationOf(point: FailurePoint, points: SinglePoints): "holds" | "supports" {
+function relationOf(point: FailurePoint, points: SinglePointFinder): "holds" | "supports" {
   return points.isPlace(point) ? "holds" : "supports";
 }
 

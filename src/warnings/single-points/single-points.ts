@@ -8,7 +8,7 @@ import type { Requirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
 import type { Part } from "../../model/services.ts";
 import { requirementsOfRunningInstances, singlePointsOfTerms } from "../../model/structure/terms.ts";
-import { KINDS } from "../../scenario/schema/kinds.ts";
+import { DOMAIN_KINDS } from "../../scenario/schema/kinds.ts";
 
 /**
  * Identifies a host or domain by a single number. A domain is identified by its index, and a host by its
@@ -20,7 +20,7 @@ export type FailurePoint = number;
  * Finds the hosts and domains whose loss alone takes down a given component, and names and classifies these
  * failure points.
  */
-export class SinglePoints {
+export class SinglePointFinder {
   readonly #model: Model;
   readonly #ofDomains: FailurePoint[][] = [];
   /**
@@ -44,7 +44,7 @@ export class SinglePoints {
    */
   isPlace(point: FailurePoint): boolean {
     const domain = this.#model.domains[point];
-    return domain === undefined || KINDS[domain.level]?.isPlace === true;
+    return domain === undefined || DOMAIN_KINDS[domain.level]?.isPlace === true;
   }
 
   isArray(point: FailurePoint): boolean {

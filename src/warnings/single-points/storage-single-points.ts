@@ -7,9 +7,9 @@ import type { Datastore } from "../../model/datastores.ts";
 import type { Model } from "../../model/model.ts";
 import type { Part } from "../../model/services.ts";
 import type { WarningFinding } from "../catalog.ts";
-import type { FailurePoint, SinglePoints } from "./single-points.ts";
+import type { FailurePoint, SinglePointFinder } from "./single-points.ts";
 
-export function storageSinglePoints(model: Model, points: SinglePoints): WarningFinding[] {
+export function storageSinglePoints(model: Model, points: SinglePointFinder): WarningFinding[] {
   // Treat all instances as unplaced, so that a nested host has only the dependencies that apply wherever its
   // VM runs.
   const unplaced = new Int32Array(model.instances.length).fill(NONE);

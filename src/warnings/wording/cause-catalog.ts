@@ -7,7 +7,7 @@ import { nameList } from "../../text/format/name-list.ts";
 
 const NAMES_MAX = 3;
 
-export interface RecoveryFigures {
+export interface AssumedRecoveryFigures {
   readonly kind: "restore" | "restart";
   /** The quorum that responders restore, or the cluster in which they restart instances. */
   readonly subject: string;
@@ -28,13 +28,13 @@ export const CAUSE_WARNINGS = {
   },
   "assumed-recovery": {
     description: "A recovery by responders that the scenario does not ask for shortens a service's downtime.",
-    message: (services: readonly string[], figures: RecoveryFigures): string =>
+    message: (services: readonly string[], figures: AssumedRecoveryFigures): string =>
       `The downtime of ${nameList(services, NAMES_MAX, " and ")} assumes that responders ${recoveryText(figures)}. ` +
       `\`${figures.setting}\` turns this off.`,
   },
 };
 
-function recoveryText({ kind, subject, wait_min_s = 0, wait_max_s = 0 }: RecoveryFigures): string {
+function recoveryText({ kind, subject, wait_min_s = 0, wait_max_s = 0 }: AssumedRecoveryFigures): string {
   if (kind === "restart") return `restart the instances of a failed host in ${subject}`;
   return `restore ${subject} after waiting ${formatDuration(wait_min_s)} to ${formatDuration(wait_max_s)}`;
 }

@@ -3,7 +3,7 @@
  * assume.
  */
 import { nameList } from "../../text/format/name-list.ts";
-import { formatRoughValue, TIME } from "../../text/format/rough.ts";
+import { formatRoughValue, TIME_SCALE } from "../../text/format/rough.ts";
 
 export interface GapFigures {
   readonly gap: string;
@@ -37,7 +37,7 @@ export const IMPORT_WARNINGS = {
       [service, callee]: readonly string[],
       figures: { evidence: string; downtime_s_per_year: number; line: string; database?: string },
     ): string =>
-      `${figures.database ? `Apart from that to the database ${figures.database}, the` : "The"} costliest ${figures.evidence} call behind ${service} is to ${callee}, which is down ${formatRoughValue(figures.downtime_s_per_year, TIME)} a year. ` +
+      `${figures.database ? `Apart from that to the database ${figures.database}, the` : "The"} costliest ${figures.evidence} call behind ${service} is to ${callee}, which is down ${formatRoughValue(figures.downtime_s_per_year, TIME_SCALE)} a year. ` +
       `If it is optional, write ${figures.line}.`,
   },
 };

@@ -37,7 +37,7 @@ export interface OverloadFigures extends ShortageFigures {
   readonly condition: "degraded" | "down";
 }
 
-export const OVERLOAD = {
+export const CAPACITY_WARNINGS = {
   "overloaded-after-failure": {
     description: "The hosts left after a failure cannot carry the peak load.",
     message: ([cluster, ...services]: Names, figures: OverloadFigures) =>

@@ -83,7 +83,7 @@ export interface StaleLabelFigures {
   readonly example: string;
 }
 
-export const POD_SINGLE_POINTS = {
+export const POD_SINGLE_POINT_WARNINGS = {
   "more-single-points": {
     description: "More workloads have a single point of failure of the same kind.",
     message: (

@@ -2,7 +2,7 @@
 
 import { formatCount, pluralize } from "../../text/format/format.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import { formatRoughValue, TIME, UNITLESS } from "../../text/format/rough.ts";
+import { formatRoughValue, TIME_SCALE, UNITLESS_SCALE } from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
 
 /** The precision of some services, as relative half-widths of the confidence intervals of their downtime. */
@@ -60,7 +60,7 @@ export const PRECISION_WARNINGS = {
   },
   "unforced-failure": {
     description: "The run is too short for a rare failure that importance sampling cannot force.",
-    message: (services: readonly string[], { causes, needed }: UnforcedFigures): string =>
+    message: (services: readonly string[], { causes, needed }: UnforcedFailureFigures): string =>
       `${nameList(services, NAMES_MAX, " and ")}: This run may have missed ${causes}, which importance ` +
       `sampling cannot force, so the interval is widened. Use --replications ${BigInt(needed)} or more.`,
   },
@@ -72,14 +72,14 @@ export const PRECISION_WARNINGS = {
   "unsampled-overlaps": {
     description:
       "A failure that cannot be forced removes redundancy, and the run seldom sees a second one meanwhile.",
-    message: (services: readonly string[], { causes, needed }: UnforcedFigures): string =>
+    message: (services: readonly string[], { causes, needed }: UnforcedFailureFigures): string =>
       `${nameList(services, NAMES_MAX, " and ")}: Importance sampling cannot force ${causes}, so overlaps ` +
       `with other failures are unsampled, and the downtime may be higher. Approximate the rate with mtbf, or ` +
       `use --method plain --replications ${BigInt(needed)}.`,
   },
 };
 
-export interface UnforcedFigures {
+export interface UnforcedFailureFigures {
   /** The names of the failures that importance sampling cannot force, joined into one phrase. */
   readonly causes: string;
   /** The number of replications that it takes for these failures to occur ten times on average. */
@@ -87,7 +87,7 @@ export interface UnforcedFigures {
 }
 
 /** Describes the most harmful rare failure whose outages did not occur in a plain Monte Carlo run. */
-export interface UnseenFigures {
+export interface UnseenFailureFigures {
   readonly cause: string;
   /**
    * Which outages from this cause did not occur in the run. With "long outages", the cause did produce short
@@ -113,7 +113,7 @@ export interface UnseenFigures {
 
 const NAMES_MAX = 3;
 
-function unseenFailureText(services: readonly string[], figures: UnseenFigures): string {
+function unseenFailureText(services: readonly string[], figures: UnseenFailureFigures): string {
   const {
     cause,
     unseen,
@@ -130,7 +130,7 @@ function unseenFailureText(services: readonly string[], figures: UnseenFigures):
   const replications = `--replications ${BigInt(needed)} or more${designs === "selected" ? " without --select" : ""}`;
   return (
     `${nameList(services, NAMES_MAX, " and ")}: ${subject} saw no ${outage} from "${cause}", which is expected ` +
-    `about once in ${formatRoughValue(interval_s / YEAR, UNITLESS)} y. ${culprit} could add up to ${formatRoughValue(downtime_per_year_s, TIME)} a year, so the ` +
+    `about once in ${formatRoughValue(interval_s / YEAR, UNITLESS_SCALE)} y. ${culprit} could add up to ${formatRoughValue(downtime_per_year_s, TIME_SCALE)} a year, so the ` +
     `interval is widened. ${method === "requested" ? "Omit --method plain, or use" : "Use"} ${replications}.`
   );
 }

@@ -73,7 +73,7 @@ export interface StorageSinglePointFigures {
   readonly relation: "holds" | "supports";
 }
 
-export const STORAGE_SINGLE_POINTS = {
+export const STORAGE_SINGLE_POINT_WARNINGS = {
   "witness-in-data-site": {
     description: "A witness fails together with one side of its datastore.",
     message: ([point, datastore]: Names, { relation }: StorageSinglePointFigures) =>

@@ -4,7 +4,7 @@ import { nameList } from "../../text/format/name-list.ts";
 
 type Names = readonly string[];
 
-export interface CapacityFigures {
+export interface UnequalCapacityFigures {
   /**
    * The main reason why installed capacity is unusable: dedicated controller hosts, or the platform's reserve
    * on each host.
@@ -24,7 +24,7 @@ export const STUDY_WARNINGS = {
   "unequal-capacity": {
     description:
       "A platform leaves a design at least 5 % less capacity than another has on no more hardware.",
-    message: (_: Names, { reason, resource, shortfall, hosts, usable_hosts }: CapacityFigures) =>
+    message: (_: Names, { reason, resource, shortfall, hosts, usable_hosts }: UnequalCapacityFigures) =>
       (reason === "control plane"
         ? `The control plane takes ${hosts - usable_hosts} of ${hosts} hosts, so `
         : "The platform reserves a part of each host, so ") +

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { KINDS } from "../../../src/scenario/schema/kinds.ts";
+import { DOMAIN_KINDS } from "../../../src/scenario/schema/kinds.ts";
 import { ineffectiveFaultWarnings } from "../../../src/warnings/ineffective-faults.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 import { nightlyTest } from "../../support/cases.ts";
 import { Drill, HOUR } from "../../support/drill.ts";
 import { durations, simulate } from "../../support/simulate.ts";
@@ -11,7 +11,7 @@ const scripted = (site: string, ...lines: string[]) => `${site}\nonly: script\ns
 
 function warningsOf(text: string, wanted = "no-effect") {
   const resolved = parseScenario(text, "site.yaml");
-  return warningsOn(resolved, compile(resolved)).filter(({ code }) => code === wanted);
+  return scenarioWarnings(resolved, compile(resolved)).filter(({ code }) => code === wanted);
 }
 const reasonsOf = (text: string) => warningsOf(text).map(({ figures }) => figures.reason);
 
@@ -78,7 +78,7 @@ domains:
   feed: {}
   switch: {}
   array: {}
-  ${Object.keys(KINDS)
+  ${Object.keys(DOMAIN_KINDS)
     .flatMap((kind) => (kind.includes("link") ? [] : `lone-${kind}: {kind: ${kind}}`))
     .join("\n  ")}
 clusters:

@@ -1,9 +1,9 @@
 /** Builds small scripted scenarios for the tests of placement rules, and reads what users would see. */
-import { select, TEXT_LIMITS } from "../../../src/analysis/replay/selection.ts";
+import { selectForReplay, TEXT_INCIDENT_LIMITS } from "../../../src/analysis/replay/selection.ts";
 import { linePerEvent } from "../../../src/report/narrative/event-text.ts";
 import { overviewOf } from "../../../src/runner/replay/replay.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 import { runScripted } from "../platforms/scripted-run.ts";
 
 export const FAIL = [{ at: "1h", fail: "a" }];
@@ -52,7 +52,13 @@ const resolve = (scenario) => parseScenario(JSON.stringify(scenario), "site.yaml
 export function replayOf(scenario) {
   const model = compile(resolve(scenario));
   const path = { seed: "story", replication: 0 };
-  const { events } = select(model, path, overviewOf(model, path), { all: true }, TEXT_LIMITS);
+  const { events } = selectForReplay(
+    model,
+    path,
+    overviewOf(model, path),
+    { all: true },
+    TEXT_INCIDENT_LIMITS,
+  );
   return linePerEvent(events, 0)
     .map(({ text }) => text)
     .join("\n");
@@ -60,5 +66,5 @@ export function replayOf(scenario) {
 
 export function unplacedWarningOf(scenario) {
   const resolved = resolve(scenario);
-  return warningsOn(resolved, compile(resolved)).find(({ code }) => code === "unplaced-instances");
+  return scenarioWarnings(resolved, compile(resolved)).find(({ code }) => code === "unplaced-instances");
 }

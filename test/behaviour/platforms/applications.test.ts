@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 import { Drill, fail, HOUR } from "../../support/drill.ts";
 
 const site = (workloads: string, services: string, nodes = "node: {count: 3, start: 0s}") => `horizon: 1d
@@ -130,7 +130,7 @@ describe("a start dependency", () => {
   test("on the workload itself gets a warning", () => {
     const resolved = parseScenario(needing("moved"), "site.yaml");
     expect(
-      warningsOn(resolved, compile(resolved)).filter(({ code }) => code === "start-cycle"),
+      scenarioWarnings(resolved, compile(resolved)).filter(({ code }) => code === "start-cycle"),
     ).toMatchObject([{ parts: ["moved"] }]);
   });
 });

@@ -1,6 +1,6 @@
 /** Tests how many nodes the scheduler considers, with one large node that wins whenever it is scored. */
 import { expect, test } from "vitest";
-import { nodesToScore } from "../../../src/engine/mechanisms/kubernetes/node-search.ts";
+import { numberOfNodesToScore } from "../../../src/engine/mechanisms/kubernetes/node-search.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { modelFor } from "../../support/simulate.ts";
 
@@ -34,7 +34,7 @@ test.each([
   [5000, 500],
   [10_000, 500],
 ])("of %i nodes, %i are scored", (nodes, scored) => {
-  expect(nodesToScore(nodes)).toBe(scored);
+  expect(numberOfNodesToScore(nodes)).toBe(scored);
 });
 
 test("every search covers all of 100 nodes", () => {

@@ -1,6 +1,6 @@
 /** Tests the timing, metrics and replay lines of waiting rollouts and blocked drains. */
 import { describe, expect, it } from "vitest";
-import { select, TEXT_LIMITS } from "../../../src/analysis/replay/selection.ts";
+import { selectForReplay, TEXT_INCIDENT_LIMITS } from "../../../src/analysis/replay/selection.ts";
 import { mergedEventLines } from "../../../src/report/narrative/event-text.ts";
 import { overviewOf } from "../../../src/runner/replay/replay.ts";
 import { type Fragment, modelOf } from "./scenario-builders.ts";
@@ -12,7 +12,13 @@ const HOUR = 3600;
 function replayed(scenario: Fragment): string[] {
   const model = modelOf(scenario);
   const path = { seed: "story", replication: 0 };
-  const { events } = select(model, path, overviewOf(model, path), { all: false }, TEXT_LIMITS);
+  const { events } = selectForReplay(
+    model,
+    path,
+    overviewOf(model, path),
+    { all: false },
+    TEXT_INCIDENT_LIMITS,
+  );
   return mergedEventLines(events, 0).map(({ text }) => text);
 }
 
@@ -89,7 +95,13 @@ describe("a blocked drain", () => {
   it("is retried after 20, 40, 80 and 160 s on KubeVirt, and given up no earlier for that", () => {
     const model = modelOf(pinned("wait"));
     const path = { seed: "story", replication: 0 };
-    const { events } = select(model, path, overviewOf(model, path), { all: true }, TEXT_LIMITS);
+    const { events } = selectForReplay(
+      model,
+      path,
+      overviewOf(model, path),
+      { all: true },
+      TEXT_INCIDENT_LIMITS,
+    );
     const times = events.filter(({ event }) => event.startsWith("drain")).map(({ time }) => time - HOUR);
     expect(times).toEqual([0, 20, 60, 140, 300, 600, 900]);
   });

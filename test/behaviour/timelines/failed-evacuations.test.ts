@@ -1,6 +1,6 @@
 /** Tests that a default replay says why a server waits for responders. */
 import { expect, test } from "vitest";
-import { select, TEXT_LIMITS } from "../../../src/analysis/replay/selection.ts";
+import { selectForReplay, TEXT_INCIDENT_LIMITS } from "../../../src/analysis/replay/selection.ts";
 import { overviewOf } from "../../../src/runner/replay/replay.ts";
 import { modelOf } from "./scenario-builders.ts";
 
@@ -25,7 +25,13 @@ test("a replay shows an evacuation that fails during another incident's outage",
     ],
   });
   const path = { seed: "1", replication: 0 };
-  const { events } = select(model, path, overviewOf(model, path), { all: false }, TEXT_LIMITS);
+  const { events } = selectForReplay(
+    model,
+    path,
+    overviewOf(model, path),
+    { all: false },
+    TEXT_INCIDENT_LIMITS,
+  );
   const ofHost = events.filter(({ incident }) => incident === 1).map(({ event }) => event);
   expect([...new Set(ofHost)]).toEqual(["evacuation failed by storage"]);
 });

@@ -3,7 +3,7 @@
  * loader and compiler. A fragment is valid if they accept it at some place in a small scenario.
  */
 import { parse, YAMLError } from "yaml";
-import { PLATFORM_NAMES } from "../../../src/catalog/platforms/index.ts";
+import { MACHINE_PLATFORM_NAMES } from "../../../src/catalog/platforms/index.ts";
 import {
   compile,
   jsonSchema,
@@ -72,7 +72,7 @@ const PLACES: readonly Place[] = [
   [`${CLUSTER}.storage`],
   [`${CLUSTER}.storage.vsan`],
   [`${CLUSTER}.storage.vsan`, { apart: "room", witness: "small-site" }],
-  ...PLATFORM_NAMES.map((platform): Place => [CLUSTER, { platform }]),
+  ...MACHINE_PLATFORM_NAMES.map((platform): Place => [CLUSTER, { platform }]),
   ...[KUBERNETES, `${KUBERNETES}.hosts.node`, `${KUBERNETES}.instances.web`].map((path): Place => [path]),
   ["domains"],
   [`${CLUSTER}.hosts`],

@@ -5,9 +5,9 @@ import { tableFromIPC } from "apache-arrow";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { timelineDictionaries } from "../../../src/engine/timeline/names.ts";
 import { exponential, fixed, mean } from "../../../src/kernel/distributions.ts";
-import { dictionaries } from "../../../src/metrics/accumulators/row-validation.ts";
+import { nameDictionariesOf } from "../../../src/metrics/accumulators/row-validation.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../src/metrics/estimates/estimate.ts";
 import { metricRows } from "../../../src/metrics/estimates/metric-rows.ts";
 import { withInjectionPoints } from "../../../src/model/injection/injection-points.ts";
 import type { Model } from "../../../src/model/model.ts";
@@ -35,11 +35,13 @@ export function digestOf(model: Model, replications: number): Digest {
   const batches = simulation.take();
   const record = new RunAccumulator(summarizeModel(model));
   record.add(batches);
-  const estimates = estimate(record, 0.95);
+  const estimates = estimateRun(record, 0.95);
   return {
     ...metricDigest(metricRows(estimates, model)),
     ...causeDigest(outageRows(batches, model)),
-    ...Object.fromEntries(batches.map((batch) => [batch.table, batchHashes(batch, dictionaries(model))])),
+    ...Object.fromEntries(
+      batches.map((batch) => [batch.table, batchHashes(batch, nameDictionariesOf(model))]),
+    ),
     timeline: batchHashes(joinedBatches(timelines), timelineDictionaries(model)),
     importance: rowHashes(estimates.services.flatMap(({ importance }) => importance)),
     cut_sets: rowHashes(estimates.services.flatMap(({ cutSets }) => cutSets)),
@@ -127,7 +129,7 @@ export function causeDigest(outages: readonly Row[]): Digest {
 }
 
 function outageRows(batches: readonly ColumnBatch[], model: Model): Row[] {
-  const names = dictionaries(model);
+  const names = nameDictionariesOf(model);
   const { rows, columns } = rowsOf(batches, OUTAGES);
   const { service, cause, weight, duration_s } = columns;
   return Array.from({ length: rows }, (_, row) => ({

@@ -8,8 +8,8 @@ import { dirname } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { Model } from "../../../src/model/model.ts";
 import { executeRun } from "../../../src/runner/run.ts";
-import { runScenario } from "../../../src/runner/stored/scenario.ts";
-import { compile, parseScenario, parseVariants, type Resolved } from "../../../src/scenario/index.ts";
+import { describeScenarioForRun } from "../../../src/runner/stored/scenario.ts";
+import { compile, parseScenario, parseVariants, type ResolvedScenario } from "../../../src/scenario/index.ts";
 import { ENGINE_VERSION } from "../../../src/storage/provenance.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { CURRENT_SCENARIOS } from "../scenarios/current.ts";
@@ -25,7 +25,7 @@ const storedEngine = () => Number(readFileSync(ENGINE_FILE, "utf8"));
 /** The number of scenarios whose answers have been compared or stored. */
 let finished = 0;
 
-function expectStored(name: string, { written, files }: Resolved, digest: Digest): void {
+function expectStored(name: string, { written, files }: ResolvedScenario, digest: Digest): void {
   const file = `${FOLDER}/${name}.txt`;
   const stored = existsSync(file) ? parseAnswers(readFileSync(file, "utf8"), storedEngine()) : undefined;
   const { title: _, ...settings } = written;
@@ -96,7 +96,7 @@ describe("importance sampling gives the stored answers", () => {
   it.each(Object.entries(SAMPLED))("for %s", async (name, text) => {
     const resolved = parseScenario(text, `${name}.yaml`);
     const model = compile(resolved);
-    const { result } = await executeRun(runScenario(resolved, model), model, {
+    const { result } = await executeRun(describeScenarioForRun(resolved, model), model, {
       seed: "stored",
       replications: 10,
       method: "forced",

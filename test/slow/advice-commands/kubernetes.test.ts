@@ -2,7 +2,7 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { CATALOG } from "../../../src/analysis/advise/catalog/index.ts";
-import { siteOf } from "../../../src/analysis/advise/catalog/site.ts";
+import { siteViewOf } from "../../../src/analysis/advise/catalog/site.ts";
 import { SiteDesign } from "../../../src/analysis/advise/design.ts";
 import { loadScenario } from "../../../src/scenario/index.ts";
 import { quorate } from "../../end-to-end/quorate.ts";
@@ -68,7 +68,7 @@ async function reset(): Promise<string> {
 }
 
 const proposalsOf = (design: SiteDesign, id: string) =>
-  CATALOG.find((entry) => entry.id === id)!.propose(siteOf(design));
+  CATALOG.find((entry) => entry.id === id)!.propose(siteViewOf(design));
 
 /** The import calls a label `rack-label`, because `rack` denotes the failure domains. */
 const workloadsIn = ({ resolved: { written } }: SiteDesign) =>

@@ -10,7 +10,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readRows } from "../../../src/storage/read-rows.ts";
-import { type ReadTable, readTable } from "../../../src/storage/read-table.ts";
+import { type LoadedTable, readTable } from "../../../src/storage/read-table.ts";
 import { VERDICTS } from "../../../src/tables/schemas/batch.ts";
 import type { Table } from "../../../src/tables/table.ts";
 import { DIFFERENCES, METRICS } from "../../../src/tables/tables.ts";
@@ -217,7 +217,7 @@ function expectRounded(seconds: number, exact: number): void {
 
 /** Returns the index of the first row whose name columns have the `wanted` values, or -1 if there is none. */
 function rowWhere<T extends Table>(
-  { rows, columns, names }: ReadTable<T>,
+  { rows, columns, names }: LoadedTable<T>,
   wanted: Record<string, string>,
 ): number {
   const codes = columns as Record<string, ArrayLike<number>>;

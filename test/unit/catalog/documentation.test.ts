@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { FIELD_DATA, type FieldData } from "../../../src/catalog/field-data/index.ts";
 import { type DefaultTree, isSourcedDefault } from "../../../src/catalog/sourced-default.ts";
-import { shortText } from "../../../src/scenario/schema/type.ts";
+import { formatValueForDisplay } from "../../../src/scenario/schema/type.ts";
 import { expectGenerated } from "../../support/generated-files.ts";
 
 const FILE = "docs/reference/field-data.md";
@@ -17,7 +17,7 @@ function rateText(failure: DefaultTree): string {
   for (const [key, label] of Object.entries(RATE_LABELS)) {
     const rate = failure[key];
     if (isSourcedDefault(rate))
-      return `${label} ${shortText(rate.value)} (${rate.isAssumed ? "assumed, " : ""}factor ${rate.range?.errorFactor})`;
+      return `${label} ${formatValueForDisplay(rate.value)} (${rate.isAssumed ? "assumed, " : ""}factor ${rate.range?.errorFactor})`;
   }
   throw new Error(`no rate among ${Object.keys(failure).join(", ")}`);
 }

@@ -7,8 +7,8 @@ import type { SourcedDefault } from "../../../src/catalog/sourced-default.ts";
 import { dataSetView } from "../../../src/report/views/catalog.ts";
 import { explainView } from "../../../src/report/views/explain.ts";
 import { parseScenario } from "../../../src/scenario/index.ts";
-import { KINDS } from "../../../src/scenario/schema/kinds.ts";
-import { QUORUMS } from "../../../src/scenario/schema/quorums.ts";
+import { DOMAIN_KINDS } from "../../../src/scenario/schema/kinds.ts";
+import { QUORUM_DEFAULTS_BY_KIND } from "../../../src/scenario/schema/quorums.ts";
 
 /** The keys that hold a failure rate, a chance of failure, or a time to notice, respond to or repair one. */
 const RANGED =
@@ -36,7 +36,9 @@ test("the check finds a rate without a range", () => {
 });
 
 test("the field data, platforms, kinds of domain and quorums give every rate and repair time a range", () => {
-  expect(withoutRange({ FIELD_DATA, ALL_PLATFORMS, KINDS, QUORUMS })).toEqual([]);
+  expect(
+    withoutRange({ FIELD_DATA, ALL_PLATFORMS, KINDS: DOMAIN_KINDS, QUORUMS: QUORUM_DEFAULTS_BY_KIND }),
+  ).toEqual([]);
 });
 
 test("so does every other export of the catalog", async () => {

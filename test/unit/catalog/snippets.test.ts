@@ -4,7 +4,7 @@ import { Command } from "commander";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { FIELD_DATA } from "../../../src/catalog/field-data/index.ts";
-import { PLATFORMS } from "../../../src/catalog/platforms/index.ts";
+import { MACHINE_PLATFORMS } from "../../../src/catalog/platforms/index.ts";
 import { register as registerFieldData } from "../../../src/cli/field-data.ts";
 import { register as registerPlatforms } from "../../../src/cli/platforms.ts";
 import { starterText } from "../../../src/cli/starters/starter.ts";
@@ -38,10 +38,10 @@ function helpSnippets(register: (program: Command) => void): string[] {
 function scenariosWith(snippet: string): string[] {
   const keys = parse(snippet);
   const [choice = keys.rebalancing] = Object.keys(keys.recovery ?? keys.storage ?? {});
-  const offering = PLATFORMS.filter(
+  const offering = MACHINE_PLATFORMS.filter(
     ({ recovery, storage, rebalancing }) => choice in { ...recovery, ...storage, ...rebalancing },
   );
-  const settings = (offering.length > 0 ? offering : [PLATFORMS[0]]).flatMap(({ name }) =>
+  const settings = (offering.length > 0 ? offering : [MACHINE_PLATFORMS[0]]).flatMap(({ name }) =>
     ["cluster", "host", "instance", "service", "top"].map((place) => ({ name, place })),
   );
   return settings.map(({ name, place }) => {
@@ -83,14 +83,14 @@ function errorsOf(snippet: string): string[] {
   return errors;
 }
 
-const TEXTS = textsIn([PLATFORMS, FIELD_DATA]);
+const TEXTS = textsIn([MACHINE_PLATFORMS, FIELD_DATA]);
 const PAGE = readFileSync("docs/reference/platforms.md", "utf8");
 const SNIPPETS = {
-  platforms: textsIn(PLATFORMS).flatMap(quotedIn),
+  platforms: textsIn(MACHINE_PLATFORMS).flatMap(quotedIn),
   "field data": textsIn(FIELD_DATA)
     .flatMap(quotedIn)
     .filter((quoted) => quoted.includes(": ")),
-  starters: PLATFORMS.flatMap((platform) => quotedIn(starterText(platform, "site.yaml"))),
+  starters: MACHINE_PLATFORMS.flatMap((platform) => quotedIn(starterText(platform, "site.yaml"))),
   help: [registerPlatforms, registerFieldData].flatMap(helpSnippets),
   "platforms.md": quotedIn(PAGE).filter((quoted) => quoted.includes(": ")),
 };

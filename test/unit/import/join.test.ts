@@ -18,7 +18,7 @@ import { csv, type Rows, workbook } from "../../../bench/inputs/workbook.ts";
 import { initialScenarioText } from "../../../src/import/write/scenario.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { singlePointWarnings } from "../../../src/warnings/single-points/single-point-warnings.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 import { cases, nightlyTest } from "../../support/cases.ts";
 import { domainsOfHost, type Files, totalsOf, useImport } from "./imported.ts";
 
@@ -318,7 +318,7 @@ test.each<[string, Files, string[]]>([
     expect(compile(over(scenario)).domains).toEqual(withSoftware.domains);
     const filled = over(scenario.replace(/^# /gm, ""));
     const model = compile(filled);
-    expect(warningsOn(filled, model)).toEqual([]);
+    expect(scenarioWarnings(filled, model)).toEqual([]);
     expect(domainsOfHost(model, "esx08").join()).toMatch(/1 of feed.*1 of switch.*array/);
     expect(model.services[0].objective).toBeCloseTo(0.9995, 9);
   },

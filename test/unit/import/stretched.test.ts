@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { CONTROL, list, node } from "../../../bench/inputs/site.ts";
 import type { Model } from "../../../src/model/model.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 import { simulate, totals } from "../../support/simulate.ts";
 import { type Files, useImport } from "./imported.ts";
 import { CLAIM_TEMPLATE, object, statefulSet, ZONE } from "./manifests.ts";
@@ -51,7 +51,7 @@ function expectFailover(estate: string, ...domains: string[]): void {
 
 function expectEverythingUsed(estate: string): void {
   const resolved = parseScenario(estate, "estate.yaml");
-  const codes = warningsOn(resolved, compile(resolved)).map(({ code }) => code);
+  const codes = scenarioWarnings(resolved, compile(resolved)).map(({ code }) => code);
   expect(codes.filter((code) => /unused/.test(code))).toEqual([]);
 }
 

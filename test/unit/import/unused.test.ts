@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { z } from "zod";
 import { workbook } from "../../../bench/inputs/workbook.ts";
-import { itemsOf } from "../../../src/import/files/listing.ts";
+import { parseMatchingItems } from "../../../src/import/files/listing.ts";
 import { rowReadersOf } from "../../../src/import/files/table.ts";
 import type { Format } from "../../../src/import/formats/format.ts";
 import { printedText } from "../../../src/import/notes/wording.ts";
@@ -28,7 +28,7 @@ const acme: Format = {
     for (const table of tables.filter(({ header }) => header.includes("Box")))
       for (const row of rowReadersOf(table, { name: ["Box"], cores: ["Cores"] }))
         if (row.text("name") !== undefined) row.number("cores");
-    itemsOf(listings, (item) => "box" in item, BOX);
+    parseMatchingItems(listings, (item) => "box" in item, BOX);
   },
 };
 

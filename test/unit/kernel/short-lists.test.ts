@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { StateArrays } from "../../../src/kernel/arrays.ts";
 import { NONE } from "../../../src/kernel/none.ts";
-import { ShortLists } from "../../../src/kernel/short-lists.ts";
+import { SortedListSet } from "../../../src/kernel/short-lists.ts";
 
 const MEMBERS = 12;
 const OWNERS = 2;
@@ -10,7 +10,7 @@ const OWNERS = 2;
 test("each owner's members stay in ascending order through any additions and removals", () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: MEMBERS - 1 }), { maxLength: 60 }), (touched) => {
-      const lists = new ShortLists(new StateArrays(), OWNERS, MEMBERS);
+      const lists = new SortedListSet(new StateArrays(), OWNERS, MEMBERS);
       const expected: Set<number>[] = [new Set(), new Set()];
       for (const member of touched) {
         const owner = member % OWNERS;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { flatten } from "../../../src/model/lists.ts";
+import { packLists } from "../../../src/model/lists.ts";
 import { builtInCauseIndex, causeNames, Parts, partNames } from "../../../src/model/parts.ts";
 import { failure, modelOf, vms, vsphere } from "../../behaviour/timelines/scenario-builders.ts";
 import { DAY } from "../../behaviour/timelines/test-timeline.ts";
@@ -58,9 +58,9 @@ describe("components", () => {
 
 describe("flattened lists", () => {
   it("hold the concatenated items and the offset at which each list starts and ends", () => {
-    const { start, items } = flatten([[3, 1], [], [7], []]);
+    const { start, items } = packLists([[3, 1], [], [7], []]);
     expect([...start]).toEqual([0, 2, 2, 3, 3]);
     expect([...items]).toEqual([3, 1, 7]);
-    expect([...flatten([]).start]).toEqual([0]);
+    expect([...packLists([]).start]).toEqual([0]);
   });
 });

@@ -3,7 +3,7 @@ import { BranchingSimulation } from "../../../src/engine/rare-events/branching-s
 import { Simulation } from "../../../src/engine/simulation.ts";
 import type { FinishedRun } from "../../../src/runner/active-run.ts";
 import { tuneBranches, withBranches } from "../../../src/runner/pool/branches.ts";
-import { runScenario } from "../../../src/runner/stored/scenario.ts";
+import { describeScenarioForRun } from "../../../src/runner/stored/scenario.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { LocalRunner } from "../../support/simulator.ts";
 import { runPlanned } from "../runner/run-planned.ts";
@@ -35,7 +35,7 @@ export async function runInto(
   const learned = isForced ? await tuneBranches(runner, model, seed) : undefined;
   const [finished] = await runPlanned([
     {
-      scenario: runScenario(resolved, model),
+      scenario: describeScenarioForRun(resolved, model),
       model,
       sampling: { runner: learned === undefined ? runner : withBranches(runner, learned.plan) },
       plan: { replications, pilotReplications: 0, services: [] },

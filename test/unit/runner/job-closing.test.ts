@@ -2,14 +2,14 @@ import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { Job } from "../../../src/runner/checkpoints/job.ts";
-import { type Request, requestHead } from "../../../src/runner/checkpoints/request.ts";
-import { LOCK_NAME } from "../../../src/storage/folder/lock.ts";
+import { ResumableJob } from "../../../src/runner/checkpoints/job.ts";
+import { leadingRequestFields, type StoredRequest } from "../../../src/runner/checkpoints/request.ts";
+import { LOCK_FILE_PATTERN } from "../../../src/storage/folder/lock.ts";
 import { ResultsError } from "../../../src/storage/results-error.ts";
 import { UNFINISHED_FOLDER } from "../../../src/storage/run-folder.ts";
 
-const REQUEST: Request = {
-  ...requestHead("0.0.0", "run", []),
+const REQUEST: StoredRequest = {
+  ...leadingRequestFields("0.0.0", "run", []),
   seed: "1",
   method: "plain",
   migrations: false,
@@ -30,8 +30,9 @@ test.each([
   async (_, error, isEmpty, message) => {
     const folder = mkdtempSync(join(tmpdir(), "quorate-job-"));
     onTestFinished(() => rmSync(folder, { recursive: true }));
-    const locks = () => readdirSync(join(folder, UNFINISHED_FOLDER)).filter((name) => LOCK_NAME.test(name));
-    const job = await Job.open(REQUEST, { folder });
+    const locks = () =>
+      readdirSync(join(folder, UNFINISHED_FOLDER)).filter((name) => LOCK_FILE_PATTERN.test(name));
+    const job = await ResumableJob.open(REQUEST, { folder });
     expect(locks()).toHaveLength(1);
     vi.spyOn(job.checkpoints, "isEmpty", "get").mockReturnValue(isEmpty);
     vi.spyOn(job.checkpoints, "flush").mockImplementation(() => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { RunAccumulator } from "../../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../src/metrics/estimates/estimate.ts";
 import { FIRST_PILOT_REPLICATION, planReplications } from "../../../src/runner/pilot.ts";
 import { decidingService, precisionReached, precisionWarnings } from "../../../src/runner/precision.ts";
 import { HOUR, LocalRunner, STUB_MODEL, StubSimulator, YEAR } from "../../support/simulator.ts";
@@ -134,7 +134,7 @@ describe("the requested precision", () => {
         simulator.run("s", replication);
       }
       record.add(simulator.take());
-      const { services } = estimate(record, 0.95);
+      const { services } = estimateRun(record, 0.95);
       services.forEach((service, i) => {
         if ((precisionReached(service) ?? Number.POSITIVE_INFINITY) <= plan.services[i].precision) {
           reached[i]++;
@@ -156,7 +156,7 @@ describe("precisionWarnings", () => {
   const simulator = simulatorFactory(3)();
   for (let replication = 0; replication < 64; replication++) simulator.run("s", replication);
   record.add(simulator.take());
-  const { services } = estimate(record, 0.95);
+  const { services } = estimateRun(record, 0.95);
   const plan = (service: number, precision: number, replications?: number) => ({
     replications: 64,
     pilotReplications: 64,

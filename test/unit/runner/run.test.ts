@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import type { PlannedRun } from "../../../src/runner/active-run.ts";
 import { precisionReached } from "../../../src/runner/precision.ts";
-import { runScenario } from "../../../src/runner/stored/scenario.ts";
+import { describeScenarioForRun } from "../../../src/runner/stored/scenario.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { LocalRunner } from "../../support/simulator.ts";
 import { runPlanned } from "./run-planned.ts";
@@ -22,7 +22,7 @@ function planned(outages: number, maximum: number): PlannedRun {
   const simulation = new Simulation(model);
   const services = [{ service: "up", precision: 0.1, replications: 30 }];
   return {
-    scenario: runScenario(resolved, model),
+    scenario: describeScenarioForRun(resolved, model),
     model,
     sampling: {
       runner: new LocalRunner(

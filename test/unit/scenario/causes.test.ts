@@ -1,7 +1,7 @@
 /** Tests the errors and warnings for invalid or questionable software failures, changes and working hours. */
 import { expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 
 const SITE = `
 people: {team: 1}
@@ -42,7 +42,7 @@ test.each([
   [{ mtbf: "5y", tested: "10y" }, "Each replication ends before the first test"],
 ])("%j gets a warning: %s", (failure, message) => {
   const resolved = parseScenario(SITE, "s.yaml", { [HOST]: { own: { ...failure, repair: "1h" } } });
-  expect(warningsOn(resolved, compile(resolved))).toMatchObject([
+  expect(scenarioWarnings(resolved, compile(resolved))).toMatchObject([
     { message: expect.stringContaining(message) },
   ]);
 });
@@ -61,7 +61,7 @@ test.each([
   ],
 ])("%j gets a warning that it does not affect the components inside: %s", (overrides, message) => {
   const resolved = parseScenario(SITE, "s.yaml", overrides);
-  expect(warningsOn(resolved, compile(resolved))).toMatchObject([
+  expect(scenarioWarnings(resolved, compile(resolved))).toMatchObject([
     { message: expect.stringContaining(message) },
   ]);
 });

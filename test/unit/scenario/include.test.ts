@@ -12,7 +12,7 @@ import {
   scenarioHash,
 } from "../../../src/scenario/index.ts";
 import { readScenario } from "../../../src/scenario/load/load.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
@@ -153,7 +153,9 @@ describe("a problem is reported in the file that contains it,", () => {
       /^site\/mine\.yaml:2:25 /,
     );
     const idle = withInclude("domains: {cooling: {}}", ESTATE.replace("rack: 2", "rack: 2\n  feed: 2"));
-    const places = warningsOn(idle, compile(idle)).map(({ file, line, path }) => `${file}:${line} ${path}`);
+    const places = scenarioWarnings(idle, compile(idle)).map(
+      ({ file, line, path }) => `${file}:${line} ${path}`,
+    );
     expect(places).toEqual(
       expect.arrayContaining(["site/mine.yaml:2 domains.cooling", "site/estate.yaml:3 domains.feed"]),
     );

@@ -7,11 +7,11 @@ import { parse } from "yaml";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { isMap, type KeyPath, pathText, type RawMap, valueAt } from "../../../src/scenario/paths.ts";
 import { ConfigNode, type Diagnostic, ReadContext } from "../../../src/scenario/schema/config-node.ts";
-import { EXAMPLE_LINES, exampleOf, KEY_SYNONYMS } from "../../../src/scenario/schema/key-suggestions.ts";
-import { KINDS } from "../../../src/scenario/schema/kinds.ts";
+import { EXAMPLE_LINE_HINTS, exampleOf, KEY_SYNONYMS } from "../../../src/scenario/schema/key-suggestions.ts";
+import { DOMAIN_KINDS } from "../../../src/scenario/schema/kinds.ts";
 import { managementDefaults } from "../../../src/scenario/schema/management.ts";
 import { scenario } from "../../../src/scenario/schema/scenario.ts";
-import { shortText, type Type } from "../../../src/scenario/schema/type.ts";
+import { formatValueForDisplay, type SchemaType } from "../../../src/scenario/schema/type.ts";
 import { cases, nightlyTest } from "../../support/cases.ts";
 
 const BASE = parse(`
@@ -75,7 +75,7 @@ function checkSuggestion(at: KeyPath, key: string, value: unknown): string | und
       Object.keys(suggestion).some((word) => isBelow(path, [...target, word])) &&
       !message.startsWith("only one of"),
   );
-  const shown = `${[...at, key].join(".")}: ${shortText(value)} -> ${line}`;
+  const shown = `${[...at, key].join(".")}: ${formatValueForDisplay(value)} -> ${line}`;
   expect(
     refused.map(({ path, message }) => `${path.join(".")}: ${message}`),
     shown,
@@ -109,8 +109,8 @@ function placesIn(value: unknown, path: KeyPath = []): KeyPath[] {
 const PLACES = placesIn(BASE);
 
 const WORDS = [
-  ...new Set([...Object.entries(KEY_SYNONYMS), ...Object.values(EXAMPLE_LINES)].flat(2)),
-  ...Object.keys(KINDS),
+  ...new Set([...Object.entries(KEY_SYNONYMS), ...Object.values(EXAMPLE_LINE_HINTS)].flat(2)),
+  ...Object.keys(DOMAIN_KINDS),
 ];
 const VALUES = [5, "2y", "10%", "rack-1", { count: 3 }, { every: "2y", for: "1h" }, ["rack-1"]];
 
@@ -134,7 +134,7 @@ nightlyTest.each(PLACES.map((place, i) => [place.join(".") || "the top", place, 
 test("the example value of every key is valid at that key", () => {
   const tree = structuredClone(BASE);
   const root = new ConfigNode(new ReadContext(), [], tree, managementDefaults(tree));
-  const check = (type: Type<unknown>, at: ConfigNode) => {
+  const check = (type: SchemaType<unknown>, at: ConfigNode) => {
     for (const [key, { type: inner }] of Object.entries(type.settings ?? {})) {
       const example = exampleOf(inner);
       if (example === undefined) continue;

@@ -3,7 +3,7 @@
  * can tune.
  */
 import { describe, expect, test } from "vitest";
-import { PLATFORMS } from "../../../src/catalog/platforms/index.ts";
+import { MACHINE_PLATFORMS } from "../../../src/catalog/platforms/index.ts";
 import { mean } from "../../../src/kernel/distributions.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 
@@ -54,7 +54,7 @@ describe("a choice of the platform", () => {
   });
 
   test("compiles for every option of every platform", () => {
-    for (const { name, recovery, rebalancing, storage } of PLATFORMS) {
+    for (const { name, recovery, rebalancing, storage } of MACHINE_PLATFORMS) {
       for (const [key, choices] of Object.entries({ recovery, rebalancing, storage })) {
         for (const choice of Object.keys(choices)) model(name, `${key}: ${choice}`);
       }

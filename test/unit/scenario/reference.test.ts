@@ -12,12 +12,12 @@ import { type DefaultTree, isSourcedDefault } from "../../../src/catalog/sourced
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { isMap, type RawMap } from "../../../src/scenario/paths.ts";
 import { clusterTypeForPlatform } from "../../../src/scenario/schema/clusters.ts";
-import { KINDS } from "../../../src/scenario/schema/kinds.ts";
+import { DOMAIN_KINDS } from "../../../src/scenario/schema/kinds.ts";
 import { scenario } from "../../../src/scenario/schema/scenario.ts";
 import { scriptEventType } from "../../../src/scenario/schema/script.ts";
 import { DATA_KEYS } from "../../../src/scenario/schema/service-data.ts";
 import { storageTypeFor } from "../../../src/scenario/schema/storage.ts";
-import { type Settings, shortText, type Type } from "../../../src/scenario/schema/type.ts";
+import { formatValueForDisplay, type SchemaType, type Settings } from "../../../src/scenario/schema/type.ts";
 import { expectGenerated } from "../../support/generated-files.ts";
 
 const FILE = "docs/reference/scenario.md";
@@ -28,7 +28,7 @@ const written = readFileSync(FILE, "utf8");
  * a cluster.
  */
 function settingsAt(path: string): Settings {
-  let type: Type<unknown> | undefined = scenario;
+  let type: SchemaType<unknown> | undefined = scenario;
   for (const key of path.split(".")) type = type?.settings?.[key].type.each;
   if (type?.settings === undefined) throw new Error(`${path} has no keys`);
   return type.settings;
@@ -37,7 +37,7 @@ function settingsAt(path: string): Settings {
 function keysTable(settings: Settings): string {
   const rows = Object.entries(settings).map(([key, { meaning, otherwise, isOptional, isRequired }]) => {
     const withoutValue = isOptional ? "" : isRequired ? "required" : "varies";
-    return `| \`${key}\` | ${meaning} | ${otherwise === undefined ? withoutValue : `\`${shortText(otherwise.value)}\``} |`;
+    return `| \`${key}\` | ${meaning} | ${otherwise === undefined ? withoutValue : `\`${formatValueForDisplay(otherwise.value)}\``} |`;
   });
   return ["| Key | Description | Default |", "|---|---|---|", ...rows].join("\n");
 }
@@ -51,14 +51,14 @@ const LOSSES = {
 
 function startText({ chance, after }: DefaultTree): string {
   return isSourcedDefault(after)
-    ? `stops after \`${shortText(after.value)}\``
+    ? `stops after \`${formatValueForDisplay(after.value)}\``
     : `${chance.value} of starts fail`;
 }
 
 /** Returns the table of domain kinds. Kinds with the same effect and default failures share a row. */
 function kindsTable(): string {
   const rows = new Map<string, string[]>();
-  for (const [kind, { effect, failures }] of Object.entries(KINDS)) {
+  for (const [kind, { effect, failures }] of Object.entries(DOMAIN_KINDS)) {
     const rates = Object.values(failures).map((failure) => {
       const rate = isSourcedDefault(failure) ? failure : (failure.mtbf ?? failure.afr);
       const value = isSourcedDefault(rate) ? String(rate.value) : "";

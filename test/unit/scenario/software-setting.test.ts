@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { mean } from "../../../src/kernel/distributions.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 
 const SITE = `clusters:
   k8s: {platform: kubernetes, management: api, hosts: {node: 3}, instances: {web: 2, db: {kind: StatefulSet}}}
@@ -21,7 +21,7 @@ test.each([
   const model = compile(resolved);
   expect(model.causes.includes("api fault")).toBe(hasFaults);
   expect(
-    warningsOn(resolved, model).flatMap(({ code, line }) =>
+    scenarioWarnings(resolved, model).flatMap(({ code, line }) =>
       code === "implied-platform-software" ? line : [],
     ),
   ).toEqual(lines);

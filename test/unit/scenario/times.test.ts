@@ -2,13 +2,13 @@
 import { expect, test } from "vitest";
 import { fixed, mean } from "../../../src/kernel/distributions.ts";
 import { ConfigNode, ReadContext } from "../../../src/scenario/schema/config-node.ts";
-import { time } from "../../../src/scenario/schema/time.ts";
+import { durationDistribution } from "../../../src/scenario/schema/time.ts";
 
 const HOUR = 3600;
 
 function read(written: unknown) {
   const reading = new ReadContext();
-  const value = new ConfigNode(reading, ["t"], written).read(time);
+  const value = new ConfigNode(reading, ["t"], written).read(durationDistribution);
   return { value, messages: reading.diagnostics.map(({ message }) => message) };
 }
 

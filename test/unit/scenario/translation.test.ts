@@ -1,11 +1,11 @@
 /** Tests the variant key `translate`, and services that name real VMs. */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { PRODUCTION } from "../../../src/catalog/production.ts";
+import { PRODUCTION_SETUPS } from "../../../src/catalog/production.ts";
 import { compile, parseScenario, parseVariants } from "../../../src/scenario/index.ts";
 import { capacityOf } from "../../../src/warnings/capacity.ts";
 import { singlePointsOfFailure } from "../../../src/warnings/single-points/single-point-warnings.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 
 const SITE = `
 domains: {rack: 3}
@@ -52,7 +52,7 @@ test("a pattern that selects nothing is an error", () => {
   expect(() => modelWith({ "services.mine": { needs: "ora*" } })).toThrow(/there is no .*"ora\*"/);
 });
 
-test.each(Object.keys(PRODUCTION).slice(1))(
+test.each(Object.keys(PRODUCTION_SETUPS).slice(1))(
   "%s restarts the same VMs, without the appliances",
   (translate) => {
     const model = modelWith({ translate });
@@ -96,7 +96,7 @@ test.each([
   [{ "clusters.prod.instances.more": { count: 20, cpu: 1, memory: "120GiB" } }, ["platform-overhead"]],
 ])("without a translation, %j has the warnings %j", (changes, codes) => {
   const resolved = parseScenario(SITE, "site.yaml", changes);
-  const found = warningsOn(resolved, compile(resolved)).map(({ code }) => code);
+  const found = scenarioWarnings(resolved, compile(resolved)).map(({ code }) => code);
   expect(found.filter((code) => /^(datastore-too|platform-over)/.test(code))).toEqual(codes);
 });
 
@@ -148,7 +148,7 @@ test("HA that the user has turned off stays off", () => {
   expect(clusters.map(({ recovery }) => recovery.by)).toEqual(["automatic", "operator"]);
 });
 
-test.each(Object.keys(PRODUCTION))(
+test.each(Object.keys(PRODUCTION_SETUPS))(
   "without HA, hosts of %s start their VMs only if they do today",
   (translate) => {
     const starts = ["people", "none", "{none: {autostart: true}}"].map(

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type BestResult, BestSelection } from "../../../src/statistics/best-selection.ts";
+import { BestSelection, type BestSelectionResult } from "../../../src/statistics/best-selection.ts";
 import { chiSquareQuantile } from "../../../src/statistics/distributions.ts";
 import { decisionMargin } from "../../../src/statistics/selection.ts";
 import { cases } from "../../support/cases.ts";
@@ -13,7 +13,7 @@ type Draw = (design: number, replication: number) => number;
 /**
  * Runs `count` selections among twenty designs, of which the first is the best, and returns their results.
  */
-function runSelections(count: number, indifference: number, draws: () => Draw): BestResult[] {
+function runSelections(count: number, indifference: number, draws: () => Draw): BestSelectionResult[] {
   return Array.from({ length: count }, () => {
     const selection = new BestSelection({ designs: 20, confidence: 0.95, indifference });
     drive(selection, draws());
@@ -22,12 +22,12 @@ function runSelections(count: number, indifference: number, draws: () => Draw): 
 }
 
 /** Asserts that the results are consistent, at the 99.9 % level, with at least 95 % correct selections. */
-function expectCorrectSelectionRate(results: readonly BestResult[]): void {
+function expectCorrectSelectionRate(results: readonly BestSelectionResult[]): void {
   const right = results.filter(({ selected, decided }) => selected === 0 && decided).length;
   expect(clopperPearsonInterval(right, results.length, 0.998).upper).toBeGreaterThan(0.95);
 }
 
-function meanObservations(results: readonly BestResult[]): number {
+function meanObservations(results: readonly BestSelectionResult[]): number {
   return results.reduce((total, { observations }) => total + observations, 0) / results.length / 20;
 }
 

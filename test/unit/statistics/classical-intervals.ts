@@ -1,5 +1,5 @@
 /** Textbook intervals, against which the tests compare the product's methods. */
-import { betaLogOdds, studentQuantile } from "../../../src/statistics/distributions.ts";
+import { betaQuantileLogOdds, studentQuantile } from "../../../src/statistics/distributions.ts";
 import { variance } from "../../../src/statistics/moments.ts";
 
 export function studentMeanInterval(moments, confidence) {
@@ -26,5 +26,5 @@ export function clopperPearsonInterval(successes, trials, confidence) {
 }
 
 export function betaQuantile(probability, a, b) {
-  return 1 / (1 + Math.exp(-betaLogOdds(probability, a, b)));
+  return 1 / (1 + Math.exp(-betaQuantileLogOdds(probability, a, b)));
 }

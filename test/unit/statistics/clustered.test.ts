@@ -2,11 +2,11 @@ import { describe, expect, test } from "vitest";
 import {
   clusteredProportionInterval,
   clusteredQuantileInterval,
-  countsUpTo,
+  countsAtMostByGroup,
 } from "../../../src/statistics/clustered.ts";
 import { normalQuantile, studentQuantile } from "../../../src/statistics/distributions.ts";
 import type { Interval } from "../../../src/statistics/interval.ts";
-import { scoreInterval, wilsonInterval } from "../../../src/statistics/proportion.ts";
+import { wilsonInterval, wilsonIntervalForShare } from "../../../src/statistics/proportion.ts";
 import { quantileInterval } from "../../../src/statistics/quantile-interval.ts";
 import { uniforms } from "./random.ts";
 
@@ -39,7 +39,7 @@ describe("the effective sample size of clustered observations", () => {
     const successes = new Float64Array(21).fill(3);
     const correction = normalQuantile(0.975) / studentQuantile(0.975, 20);
     expect(bounds(clusteredProportionInterval(successes, 10, 0.95))).toEqual(
-      bounds(scoreInterval(0.3, 210 * correction * correction, 0.95)),
+      bounds(wilsonIntervalForShare(0.3, 210 * correction * correction, 0.95)),
     );
   });
 
@@ -49,7 +49,7 @@ describe("the effective sample size of clustered observations", () => {
     const effectiveSize = 15 * (normalQuantile(0.975) / studentQuantile(0.975, 3)) ** 2;
     expect(effectiveSize).toBeCloseTo(5.69, 2);
     const interval = clusteredProportionInterval(Float64Array.from([1, 2, 3, 4]), 5, 0.95);
-    expect(interval.lower).toBeCloseTo(scoreInterval(0.5, effectiveSize, 0.95).lower, 12);
+    expect(interval.lower).toBeCloseTo(wilsonIntervalForShare(0.5, effectiveSize, 0.95).lower, 12);
     expect(interval.observations).toBe(4);
   });
 
@@ -69,8 +69,8 @@ test("a clustered quantile interval uses the ranks of the effective sample size,
 
 test("countsUpTo counts the values at or below a level in each cluster", () => {
   const values = Float64Array.from([0, 1, 2, 3, 2, 1]);
-  expect([...countsUpTo(values, 3, 1)]).toEqual([2, 1]);
-  expect([...countsUpTo(values, 2, 0)]).toEqual([1, 0, 0]);
+  expect([...countsAtMostByGroup(values, 3, 1)]).toEqual([2, 1]);
+  expect([...countsAtMostByGroup(values, 2, 0)]).toEqual([1, 0, 0]);
 });
 
 /**
@@ -89,7 +89,7 @@ function coverage(clusters: number, size: number, correlation: number, chance: n
       const clusterEffect = Math.sqrt(correlation) * normal();
       for (let j = 0; j < size; j++) values[i++] = clusterEffect + Math.sqrt(1 - correlation) * normal();
     }
-    const upTo = countsUpTo(values, size, truth);
+    const upTo = countsAtMostByGroup(values, size, truth);
     covered.share += covers(clusteredProportionInterval(upTo, size, 0.95), 1 - chance);
     covered.quantile += covers(clusteredQuantileInterval(values, size, 1 - chance, 0.95), truth);
     covered.naive += covers(quantileInterval(values, 1 - chance, 0.95), truth);

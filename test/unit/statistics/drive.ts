@@ -1,10 +1,10 @@
-import type { Selection } from "../../../src/statistics/selection.ts";
+import type { SequentialSelection } from "../../../src/statistics/selection.ts";
 
 /**
  * Supplies the observations that `selection` requests until it is finished. Observation j of a design is
  * `draw(design, j)`.
  */
-export function drive(selection: Selection, draw: (design: number, j: number) => number): void {
+export function drive(selection: SequentialSelection, draw: (design: number, j: number) => number): void {
   const supplied: number[] = [];
   for (let wanted = selection.wanted(); wanted.length > 0; wanted = selection.wanted()) {
     for (const { design, count } of wanted) {

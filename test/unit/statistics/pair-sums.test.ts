@@ -3,11 +3,11 @@
  * values.
  */
 import { describe, expect, it } from "vitest";
-import { type PairSums, shareIntervalFromSums } from "../../../src/statistics/pair-sums.ts";
+import { type ShareSums, shareIntervalFromSums } from "../../../src/statistics/pair-sums.ts";
 import { shareInterval } from "../../../src/statistics/share.ts";
 import { uniforms } from "./random.ts";
 
-function sumsOf(parts: Float64Array, wholes: Float64Array): PairSums {
+function sumsOf(parts: Float64Array, wholes: Float64Array): ShareSums {
   const sums = { count: 0, part: 0, whole: 0, partSquares: 0, wholeSquares: 0, products: 0 };
   parts.forEach((part, i) => {
     const whole = wholes[i];

@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import type { Interval } from "../../../src/statistics/interval.ts";
-import { type PeriodData, Periods } from "../../../src/statistics/periods.ts";
+import { type PeriodDowntimeData, PeriodDowntimeEstimator } from "../../../src/statistics/periods.ts";
 import { cases } from "../../support/cases.ts";
 import { exponential, uniforms } from "./random.ts";
 
 const HIGHEST = 1000;
 
 describe("with equal episodes at a rate of one in two periods", () => {
-  const found: PeriodData = {
+  const found: PeriodDowntimeData = {
     seen: new Float64Array(8),
     replications: 4,
     length: 2,
@@ -18,7 +18,7 @@ describe("with equal episodes at a rate of one in two periods", () => {
       replicationOf: Float64Array.from({ length: 16 }, (_, i) => i % 4),
     },
   };
-  const periods = new Periods(found, HIGHEST);
+  const periods = new PeriodDowntimeEstimator(found, HIGHEST);
 
   test("the shares and quantiles of periods follow the Poisson distribution", () => {
     const none = Math.exp(-0.5);
@@ -31,7 +31,10 @@ describe("with equal episodes at a rate of one in two periods", () => {
   });
 
   test("the downtime of the nominal path is added to its period", () => {
-    const planned = new Periods({ ...found, seen: Float64Array.from([5, 5, 5, 5, 5, 5, 5, 25]) }, HIGHEST);
+    const planned = new PeriodDowntimeEstimator(
+      { ...found, seen: Float64Array.from([5, 5, 5, 5, 5, 5, 5, 25]) },
+      HIGHEST,
+    );
     expect(planned.upTo(4, 0.95).estimate).toBe(0);
     expect(planned.upTo(5, 0.95).estimate).toBeCloseTo((7 / 8) * Math.exp(-0.5), 12);
     expect(planned.quantile(0.5, 0.95).estimate).toBeCloseTo(5, 1);
@@ -41,7 +44,10 @@ describe("with equal episodes at a rate of one in two periods", () => {
     const { lower, upper } = periods.upTo(0, 0.95);
     expect(upper - lower).toBeLessThan(1e-12);
     const episodes = { ...found.episodes, replicationOf: new Float64Array(16) };
-    const single = new Periods({ ...found, replications: 1, seen: new Float64Array(2), episodes }, HIGHEST);
+    const single = new PeriodDowntimeEstimator(
+      { ...found, replications: 1, seen: new Float64Array(2), episodes },
+      HIGHEST,
+    );
     expect(single.upTo(0, 0.95)).toMatchObject({ lower: 0, upper: 1 });
   });
 });
@@ -82,7 +88,7 @@ function exactQuantile(rate: number, probability: number): number {
  * Draws replications of five periods. Each has a Poisson number of branches, 15 on average, whose episodes
  * are weighted to give `rate` episodes per period.
  */
-function drawPeriods(uniform: () => number, rate: number, replications: number): Periods {
+function drawPeriods(uniform: () => number, rate: number, replications: number): PeriodDowntimeEstimator {
   const amounts: number[] = [];
   const from: number[] = [];
   for (let replication = 0; replication < replications; replication++) {
@@ -93,7 +99,7 @@ function drawPeriods(uniform: () => number, rate: number, replications: number):
   }
   const weights = new Float64Array(amounts.length).fill((5 * rate) / 15);
   const episodes = { amounts: Float64Array.from(amounts), weights, replicationOf: Float64Array.from(from) };
-  return new Periods(
+  return new PeriodDowntimeEstimator(
     { seen: new Float64Array(5 * replications), replications, length: 5, episodes },
     HIGHEST,
   );
@@ -147,7 +153,7 @@ test.each([40, 45, 50, 60])(
       weights: Float64Array.of(0.198, 0.022),
       replicationOf: Float64Array.of(0, 1),
     };
-    const years = new Periods(
+    const years = new PeriodDowntimeEstimator(
       { seen: new Float64Array(2), replications: 2, length: 1, episodes },
       31_536_000,
     );

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { PlausibleOrder } from "../../../src/metrics/estimates/plausible-order.ts";
-import { sampledSiteErrors } from "../../../src/scenario/uncertainty/assumed-errors.ts";
+import { DesignRankingTest } from "../../../src/metrics/estimates/plausible-order.ts";
+import { sampleErrorsWithSiteFactor } from "../../../src/scenario/uncertainty/assumed-errors.ts";
 import { normalCdf } from "../../../src/statistics/distributions.ts";
 
 /** A design whose causes each rest on one lognormal value with an error factor of 3. */
@@ -18,7 +18,8 @@ const design = (causes) => ({
     factors: [i],
   })),
 });
-const chance = (better, worse) => new PlausibleOrder(sampledSiteErrors).chance(design(better), design(worse));
+const chance = (better, worse) =>
+  new DesignRankingTest(sampleErrorsWithSiteFactor).chance(design(better), design(worse));
 
 test("less of the same causes is better at every site, whatever the order of the settings", () => {
   expect(chance({ rack: 10, array: 5 }, { array: 6, rack: 12 })).toBe(1);

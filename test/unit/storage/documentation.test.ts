@@ -7,15 +7,19 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { POINT_COLUMN } from "../../../src/analysis/sweep/tables.ts";
-import { COMPONENT, deprecatedColumns } from "../../../src/compat/storage/old-columns.ts";
-import { COST_ITEMS, DOWNTIME_COST, ITEM_TOTALS } from "../../../src/metrics/definitions/cost.ts";
+import { DEPRECATED_COMPONENT_COLUMN, deprecatedColumns } from "../../../src/compat/storage/old-columns.ts";
+import {
+  COST_ITEM_FAMILIES,
+  COST_TOTAL_METRICS,
+  DOWNTIME_COST_METRICS,
+} from "../../../src/metrics/definitions/cost.ts";
 import type { MetricCatalog, MetricFamily } from "../../../src/metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../../src/metrics/definitions/platform.ts";
 import { RULE_METRICS } from "../../../src/metrics/definitions/rule.ts";
 import { SERVICE_FAMILIES, SERVICE_METRICS } from "../../../src/metrics/definitions/service/index.ts";
 import { DOWNTIME_SHARES } from "../../../src/metrics/definitions/service/shares.ts";
-import { SET_METRICS } from "../../../src/metrics/definitions/service-set.ts";
-import { RUN } from "../../../src/metrics/estimates/manifest.ts";
+import { SERVICE_SET_METRICS } from "../../../src/metrics/definitions/service-set.ts";
+import { RUN_MANIFEST_SCHEMA } from "../../../src/metrics/estimates/manifest.ts";
 import { ENGINE_VERSION, STORED_FORMAT } from "../../../src/storage/provenance.ts";
 import * as shared from "../../../src/tables/schemas/columns.ts";
 import { DOWNTIME_PER_YEAR } from "../../../src/tables/schemas/outages.ts";
@@ -45,7 +49,7 @@ const COMMON: readonly Column[] = [
   shared.INCIDENT,
   shared.CAUSE,
   shared.PART,
-  COMPONENT,
+  DEPRECATED_COMPONENT_COLUMN,
   shared.UNIT,
   shared.METHOD,
 ];
@@ -55,10 +59,13 @@ const generated = new Map([
   ["## Common columns", columnsTable(COMMON)],
   ...DOCUMENTED.map((table) => [`## ${table.file}`, tableSection(table)] as const),
   ["### Metrics of a service", metricsTable(SERVICE_METRICS, { ...DOWNTIME_SHARES, ...SERVICE_FAMILIES })],
-  ["### Metrics of a service set", metricsTable(SET_METRICS)],
+  ["### Metrics of a service set", metricsTable(SERVICE_SET_METRICS)],
   ["### Metrics of the platform", platformTable()],
   ["### Metrics of placement rules", metricsTable(RULE_METRICS, {}, "/RULE")],
-  ["### Metrics of costs", metricsTable({ ...ITEM_TOTALS, ...DOWNTIME_COST }, COST_ITEMS)],
+  [
+    "### Metrics of costs",
+    metricsTable({ ...COST_TOTAL_METRICS, ...DOWNTIME_COST_METRICS }, COST_ITEM_FAMILIES),
+  ],
 ]);
 
 function tableSection(table: Table): string {
@@ -158,7 +165,9 @@ test(`${FILE} links to the section of every table`, () => {
 
 test(`${FILE} describes every field of run.json`, () => {
   const [section] = /^## run\.json\n[\s\S]*?^## /m.exec(text) ?? [""];
-  expect(Object.keys(RUN.shape).filter((field) => !section.includes(`\`${field}\``))).toEqual([]);
+  expect(Object.keys(RUN_MANIFEST_SCHEMA.shape).filter((field) => !section.includes(`\`${field}\``))).toEqual(
+    [],
+  );
 });
 
 test("the upgrade guide gives the current stored format and engine version", { tags: ["docs"] }, () => {

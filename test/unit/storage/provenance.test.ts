@@ -7,7 +7,7 @@ import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
 import { executeRun } from "../../../src/runner/run.ts";
 import { runShard } from "../../../src/runner/run-shard.ts";
-import { runScenario } from "../../../src/runner/stored/scenario.ts";
+import { describeScenarioForRun } from "../../../src/runner/stored/scenario.ts";
 import { compile, parseScenario, scenarioHash } from "../../../src/scenario/index.ts";
 import { writeManifestAndChecksums } from "../../../src/storage/folder/checksums.ts";
 import { ENGINE_VERSION, STORED_FORMAT } from "../../../src/storage/provenance.ts";
@@ -83,7 +83,7 @@ test("run.json, request.json and every table name the format and the engine", as
 test("another package version with the same engine reuses the checkpoints of an unfinished run", async () => {
   const resolved = parseScenario(twoOfThree(), "small.yaml");
   const model = compile(resolved);
-  const design = { scenario: runScenario(resolved, model), model };
+  const design = { scenario: describeScenarioForRun(resolved, model), model };
   const options = {
     seed: "1",
     replications: 4,

@@ -1,6 +1,6 @@
 /** Tests the formatting of very small chances. */
 import { expect, test } from "vitest";
-import { formatRareChance, formatRareChange } from "../../../src/text/format/chance.ts";
+import { formatRareChance, formatRareChanceDifference } from "../../../src/text/format/chance.ts";
 
 test.each([
   [0.024, 0.021, 0.027, "2.4 %", "2.1 … 2.7"],
@@ -12,7 +12,7 @@ test.each([
 });
 
 test("a tiny change of a chance is in percentage points", () => {
-  expect(formatRareChange({ estimate: -2e-6, lower: -5e-6, upper: 1e-6 })).toEqual({
+  expect(formatRareChanceDifference({ estimate: -2e-6, lower: -5e-6, upper: 1e-6 })).toEqual({
     estimate: "−2.0e-4 points",
     interval: "−5.0e-4 … +1.0e-4",
   });

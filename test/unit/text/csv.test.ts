@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parseCsv, positionIn } from "../../../src/text/csv.ts";
+import { lineAndColumnAt, parseCsv } from "../../../src/text/csv.ts";
 
 function cellsOf(text: string): (readonly string[])[] {
   const csv = parseCsv(text);
@@ -108,7 +108,7 @@ describe("parseCsv reports the position of the problem", () => {
     const csv = parseCsv(text);
     if (!("message" in csv)) throw new Error("no problem found");
     expect(csv.message).toMatch(message);
-    expect(positionIn(text, csv.offset)).toEqual({ line, column });
+    expect(lineAndColumnAt(text, csv.offset)).toEqual({ line, column });
   });
 });
 
@@ -116,7 +116,7 @@ test("a cell's position counts line breaks inside quotes, and ignores the byte o
   const text = '\uFEFFa,b\n"x\ny",1\n2,3\n';
   const csv = parseCsv(text);
   if ("message" in csv) throw new Error(csv.message);
-  expect(positionIn(text, csv.header.offsets[0])).toEqual({ line: 1, column: 1 });
-  expect(positionIn(text, csv.rows[0].offsets[1])).toEqual({ line: 3, column: 4 });
-  expect(positionIn(text, csv.rows[1].offsets[1])).toEqual({ line: 4, column: 3 });
+  expect(lineAndColumnAt(text, csv.header.offsets[0])).toEqual({ line: 1, column: 1 });
+  expect(lineAndColumnAt(text, csv.rows[0].offsets[1])).toEqual({ line: 3, column: 4 });
+  expect(lineAndColumnAt(text, csv.rows[1].offsets[1])).toEqual({ line: 4, column: 3 });
 });

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { hostFinder, hostSpellings } from "../../../src/text/host-names.ts";
+import { canonicalHostNames, hostFinder } from "../../../src/text/host-names.ts";
 
-const hostsAmong = (...names: string[]) => new Set(hostSpellings(names).values()).size;
+const hostsAmong = (...names: string[]) => new Set(canonicalHostNames(names).values()).size;
 
-describe("hostSpellings", () => {
+describe("canonicalHostNames", () => {
   test("maps names that differ only in case, domain suffix or a final dot to the most complete name", () => {
     const names = ["esx07", "ESX07", "esx07.corp.example.com", "esx07.corp", "Esx07.corp.example.com."];
-    const spellings = hostSpellings([...names, "esx08"]);
+    const spellings = canonicalHostNames([...names, "esx08"]);
     expect(names.map((name) => spellings.get(name))).toEqual(names.map(() => "esx07.corp.example.com"));
     expect(spellings.get("esx08")).toBe("esx08");
   });

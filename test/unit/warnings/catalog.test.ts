@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { CATALOG, type WarningCode, type WarningFinding } from "../../../src/warnings/catalog.ts";
+import { WARNING_CATALOG, type WarningCode, type WarningFinding } from "../../../src/warnings/catalog.ts";
 import { kindOf, toWarning, type Warning, warningLine } from "../../../src/warnings/warning.ts";
 import { expectGenerated } from "../../support/generated-files.ts";
 
@@ -157,7 +157,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
 const example = (code: WarningCode): Warning => toWarning({ code, ...EXAMPLES[code] } as WarningFinding);
 
 test("every code has a complete message that names its components", () => {
-  const codes = Object.values(CATALOG).flatMap(Object.keys) as WarningCode[];
+  const codes = Object.values(WARNING_CATALOG).flatMap(Object.keys) as WarningCode[];
   expect(codes).toEqual(Object.keys(EXAMPLES));
   for (const code of codes) {
     const { message, parts } = example(code);
@@ -187,7 +187,7 @@ test("a warning has the kind of its code, and none if the code is unknown", () =
 });
 
 test(`${FILE} lists every code`, { tags: ["docs"] }, () => {
-  const rows = Object.entries(CATALOG).flatMap(([kind, entries]) => [
+  const rows = Object.entries(WARNING_CATALOG).flatMap(([kind, entries]) => [
     `| **${kind}** ||`,
     ...Object.entries(entries).map(([code, { description }]) => `| \`${code}\` | ${description} |`),
   ]);

@@ -1,7 +1,7 @@
 /** A quorum that gets the timings of etcd without a sign that it is etcd has a warning. */
 import { expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 
 function guessesIn(services: string, cluster = "platform: vsphere"): string[] {
   const resolved = parseScenario(
@@ -10,7 +10,7 @@ function guessesIn(services: string, cluster = "platform: vsphere"): string[] {
 services: {${services}}`,
     "s.yaml",
   );
-  return warningsOn(resolved, compile(resolved))
+  return scenarioWarnings(resolved, compile(resolved))
     .filter(({ code }) => code === "guessed-quorum-kind")
     .map(({ path, message }) => `${path}: ${message}`);
 }

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { overloadOf } from "../../../src/warnings/overload/overload.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 
 /** Twelve VMs demand 4 cores each at the daily peak, 48 in all, and a host has 16. */
 const SITE = `domains: {site: 2}
@@ -106,7 +106,7 @@ test("pods must fit on the nodes that are left", () => {
 
 function messages(changes: Changes): string[] {
   const resolved = parseScenario(SITE, "s.yaml", changes);
-  return warningsOn(resolved, compile(resolved))
+  return scenarioWarnings(resolved, compile(resolved))
     .filter(({ code }) => /overload|memory/.test(code))
     .map(({ message }) => message);
 }

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { singlePointWarnings } from "../../../src/warnings/single-points/single-point-warnings.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 
 const SITE = `domains: {room: 3, rack: {count: 6, in: room}}
 clusters:
@@ -57,7 +57,9 @@ test.each<Case>([
     ...(changes.domains !== null && ON_OWN_ARRAY),
     ...changes,
   });
-  const warnings = warningsOn(resolved, compile(resolved)).map(({ line, message }) => `${line}: ${message}`);
+  const warnings = scenarioWarnings(resolved, compile(resolved)).map(
+    ({ line, message }) => `${line}: ${message}`,
+  );
   expect(warnings).toEqual(expected.map((text) => expect.stringContaining(text)));
 });
 

@@ -2,7 +2,7 @@
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { singlePointWarnings } from "../../../src/warnings/single-points/single-point-warnings.ts";
 import type { Warning } from "../../../src/warnings/warning.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 
 /** Six nodes that are VMs, two on each of three hypervisors, and a service that needs one of two pods. */
 export const NESTED = `
@@ -40,7 +40,7 @@ export type Changes = Record<string, unknown>;
 export function warningsOf(text: string, changes: Changes = {}): Warning[] {
   const resolved = parseScenario(text, "s.yaml", changes);
   const model = compile(resolved);
-  return [...warningsOn(resolved, model), ...singlePointWarnings(model)];
+  return [...scenarioWarnings(resolved, model), ...singlePointWarnings(model)];
 }
 
 /** Returns a function that gives the warnings with `code` about a modified copy of the scenario `text`. */

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { singlePointWarnings } from "../../../src/warnings/single-points/single-point-warnings.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 
 const PLACED = "in: {h-01: 1, h-04: 1}, apart: host";
 const PARTS = {
@@ -36,7 +36,7 @@ ${more}`,
     "s.yaml",
   );
   const model = compile(resolved);
-  return [...warningsOn(resolved, model), ...singlePointWarnings(model)].map(
+  return [...scenarioWarnings(resolved, model), ...singlePointWarnings(model)].map(
     ({ code, location, message }) => `${code}${location ? ` ${location.line}` : ""}: ${message}`,
   );
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { omittedCauses } from "../../../src/model/causes/omitted-causes.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 
 const TEXT = `domains: {room: 3, rack: {count: 6, in: room}}
 clusters:
@@ -16,7 +16,7 @@ function findingsWith(changes, text = TEXT) {
   const resolved = parseScenario(text, "site.yaml", changes);
   const model = compile(resolved);
   return {
-    warning: warningsOn(resolved, model).find(({ code }) => code === "undescribed-storage"),
+    warning: scenarioWarnings(resolved, model).find(({ code }) => code === "undescribed-storage"),
     omitting: omittedCauses(model)
       .filter(({ service }) => service !== "management-plane")
       .flatMap(({ service, causes }) => (causes.includes("storage") ? service : [])),

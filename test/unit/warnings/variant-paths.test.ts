@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 
 const SITE = `title: Two or three rooms and halls
 domains: {room: {count: 2}}
@@ -10,7 +10,7 @@ services: {api: {quorum: {etcd: etcd}}}
 
 function warningsFor(changes: string, code = "mistyped-variant-path") {
   const resolved = parseScenario(`${SITE}variants:\n  other: {${changes}}`, "site.yaml", {}, {}, "other");
-  return warningsOn(resolved, compile(resolved)).filter((warning) => warning.code === code);
+  return scenarioWarnings(resolved, compile(resolved)).filter((warning) => warning.code === code);
 }
 
 test("a mistyped path gets the warning of --set, at its position", () => {

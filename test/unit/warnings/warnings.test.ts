@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { capacityOf, largestLosses } from "../../../src/warnings/capacity.ts";
-import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { capacityOf, largestHostLosses } from "../../../src/warnings/capacity.ts";
+import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 
 /**
  * Warning codes that almost any small site triggers. They are ignored here, and tested in plausible.test.ts.
@@ -14,7 +14,7 @@ const IGNORED_CODES = ["no-failure-domains", "no-failover-memory"];
 
 function warningsIn(text: string, files: Readonly<Record<string, string>> = {}): string[] {
   const resolved = parseScenario(text, "s.yaml", {}, files);
-  return warningsOn(resolved, compile(resolved))
+  return scenarioWarnings(resolved, compile(resolved))
     .filter(({ code }) => !IGNORED_CODES.includes(code))
     .map(({ line, path, message }) => `${line} ${path}: ${message}`);
 }
@@ -69,13 +69,13 @@ describe("the capacity check", () => {
       asked_vcpus: 25,
       asked_memory_bytes: 250e9,
     });
-    expect(largestLosses(model)[0]).toMatchObject({ host: "m-01", homeless: 5 });
+    expect(largestHostLosses(model)[0]).toMatchObject({ host: "m-01", homeless: 5 });
   });
 
   test("uses the capacity reserved for failover for the VMs of a lost host", () => {
     const text = site("nutanix", "n: {count: 3, SIZE}", 18).replace("    hosts:", "    spare: 1\n    hosts:");
     const model = compile(parseScenario(text, "s.yaml"));
-    expect(largestLosses(model)[0]).toMatchObject({ host: "n-01", homeless: 0 });
+    expect(largestHostLosses(model)[0]).toMatchObject({ host: "n-01", homeless: 0 });
   });
 });
 

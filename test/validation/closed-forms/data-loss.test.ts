@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { scalePlan } from "../../../src/engine/rare-events/branch-plan.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../src/metrics/estimates/estimate.ts";
 import type { ServiceResult } from "../../../src/metrics/estimates/result.ts";
 import { complementInterval } from "../../../src/statistics/nines.ts";
 import { DAY, HOUR, YEAR } from "../../../src/text/units.ts";
@@ -85,7 +85,7 @@ function pilotedRuns(scenario: string, runs: number, fraction: number): ServiceR
       simulation.run(`run ${run}`, replication, scalePlan(plan, fraction));
       accumulator.add(simulation.take());
     }
-    return estimate(accumulator, 0.95).services[0];
+    return estimateRun(accumulator, 0.95).services[0];
   });
 }
 

@@ -3,7 +3,7 @@
  * of fault-tree tools. Times are in hours.
  */
 import { expect, test } from "vitest";
-import { sourceClasses, unseenShare } from "../../../src/engine/rare-events/source-classes.ts";
+import { downtimeOverestimateBound, sourceClasses } from "../../../src/engine/rare-events/source-classes.ts";
 import { cases, nightlyTest } from "../../support/cases.ts";
 import { reportMeasurement } from "../../support/measurements.ts";
 import { mean, modelFor, simulate, unavailability } from "../../support/simulate.ts";
@@ -55,8 +55,10 @@ services: {trip: {needs: h, standby: true}}`,
       ),
     );
   const year = 8760 * 3600;
-  expect(unseenShare(classes("other: none"), year, 30)).toBeLessThan(1e-9);
-  expect(unseenShare(classes("other: {mtbf: 2y, tested: 0.5y, repair: 1s}"), year, 30)).toBeCloseTo(5e-4, 5);
+  expect(downtimeOverestimateBound(classes("other: none"), year, 30)).toBeLessThan(1e-9);
+  expect(
+    downtimeOverestimateBound(classes("other: {mtbf: 2y, tested: 0.5y, repair: 1s}"), year, 30),
+  ).toBeCloseTo(5e-4, 5);
 });
 
 nightlyTest.each(CELLS)(

@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../src/metrics/estimates/estimate.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { yearlyDowntimeCdf, yearlyDowntimeQuantile } from "../oracles/alternating-renewal.ts";
 
@@ -31,7 +31,7 @@ test("the shares and quantiles of synthesized years match an alternating renewal
   const record = new RunAccumulator(summarizeModel(model));
   for (let replication = 0; replication < 60; replication++) simulation.run("years", replication);
   record.add(simulation.take());
-  const { metrics } = estimate(record, 0.95).services[0];
+  const { metrics } = estimateRun(record, 0.95).services[0];
   const cdf = (hours: number) => yearlyDowntimeCdf(FAILURE, REPAIR, YEAR_H, YEARS, hours);
   const exact = {
     share_of_years_without_outage: cdf(0),

@@ -6,7 +6,7 @@
 import { describe, expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../src/metrics/estimates/estimate.ts";
 import type { ServiceEstimates } from "../../../src/metrics/estimates/result.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import type { Interval } from "../../../src/statistics/interval.ts";
@@ -43,7 +43,7 @@ function estimatesOf(first: number, count: number): ServiceEstimates {
     simulation.run("years", replication);
     record.add(simulation.take());
   }
-  return estimate(record, 0.95).services[0];
+  return estimateRun(record, 0.95).services[0];
 }
 
 type Metric = keyof ServiceEstimates["metrics"];

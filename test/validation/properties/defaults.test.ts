@@ -10,7 +10,7 @@ import {
   compile,
   parseScenario,
   parseVariants,
-  type Resolved,
+  type ResolvedScenario,
   ScenarioError,
 } from "../../../src/scenario/index.ts";
 import { mapValues, pathText, type RawMap } from "../../../src/scenario/paths.ts";
@@ -41,7 +41,7 @@ function tablesOf(model: Model): unknown {
  * Returns a message for each of the `sets` of defaults that, when written out, changes the scenario's tables
  * or makes it invalid.
  */
-function offenders(resolved: Resolved, sets: readonly (readonly Default[])[]): string[] {
+function offenders(resolved: ResolvedScenario, sets: readonly (readonly Default[])[]): string[] {
   const modelWith = (defaults: readonly Default[]): Model => {
     const text = JSON.stringify(withDefaults(resolved.written, defaults));
     const model = compile(parseScenario(text, resolved.asWritten.fileName, {}, resolved.files));
@@ -71,7 +71,7 @@ function offenders(resolved: Resolved, sets: readonly (readonly Default[])[]): s
 
 const singly = (defaults: readonly Default[]): Default[][] => defaults.map((entry) => [entry]);
 
-function bundled(file: string): Resolved[] {
+function bundled(file: string): ResolvedScenario[] {
   return parseVariants(readFileSync(`scenarios/${file}`, "utf8"), `scenarios/${file}`);
 }
 
@@ -153,7 +153,7 @@ const generated = fc
 test("random sites have the same tables with their defaults written out, together and singly", () => {
   fc.assert(
     fc.property(generated, fc.array(fc.nat(), { minLength: 4, maxLength: 4 }), (site, picks) => {
-      let resolved: Resolved;
+      let resolved: ResolvedScenario;
       try {
         resolved = parseScenario(JSON.stringify(site), "site.yaml");
         compile(resolved);

@@ -1,8 +1,8 @@
 /** Lists the defaults that apply in a scenario, in the form in which a user would write them out. */
 
-import type { Resolved } from "../../../src/scenario/load/load.ts";
+import type { ResolvedScenario } from "../../../src/scenario/load/load.ts";
 import { isMap, type KeyPath, type RawMap, valueAt } from "../../../src/scenario/paths.ts";
-import { KINDS } from "../../../src/scenario/schema/kinds.ts";
+import { DOMAIN_KINDS } from "../../../src/scenario/schema/kinds.ts";
 
 export interface Default {
   readonly path: KeyPath;
@@ -20,7 +20,7 @@ const DISTRIBUTION_KEY = /^(median|p9[05]|exponential|weibull|hazard|rest|.*%)$/
 /** The scenario spelling of the default effects of domain kinds, where it differs from the internal name. */
 const EFFECT_WORDS: Readonly<Record<string, string>> = { isolate: "isolated", stall: "hanging" };
 
-export function defaultsIn(resolved: Resolved): Default[] {
+export function defaultsIn(resolved: ResolvedScenario): Default[] {
   const { raw, written } = resolved;
   return [...filledIn(raw, []), ...defaultsOfOptionalKeys(resolved)].filter(
     ({ path, value }) => value !== undefined && isWritable(written, path) && !isUnusedLease(written, path),
@@ -76,7 +76,7 @@ function filledIn(raw: RawMap, above: KeyPath): Default[] {
  * Returns the defaults of optional keys, which have no value in `raw`. They follow docs/reference/scenario.md
  * and docs/methods/model.md.
  */
-function defaultsOfOptionalKeys({ raw, scenario }: Resolved): Default[] {
+function defaultsOfOptionalKeys({ raw, scenario }: ResolvedScenario): Default[] {
   const at = (path: KeyPath, values: RawMap): Default[] =>
     Object.entries(values).map(([key, value]) => ({ path: [...path, key], value }));
   const within = (path: KeyPath): [KeyPath, RawMap][] =>
@@ -109,7 +109,7 @@ function defaultsOfOptionalKeys({ raw, scenario }: Resolved): Default[] {
         : at(["script", i], { effect: "down" }),
     ),
     ...Object.entries(scenario.domains ?? {}).flatMap(([name, { kind }]) => {
-      const { effect } = KINDS[kind];
+      const { effect } = DOMAIN_KINDS[kind];
       const path = ["domains", name];
       return [
         ...at(path, { shutsDown: false }),

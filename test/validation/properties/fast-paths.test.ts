@@ -4,8 +4,8 @@ import { afterEach, expect, vi } from "vitest";
 import { MULTI_CAUSE } from "../../../src/engine/attribution/members.ts";
 import { SoleCauses } from "../../../src/engine/attribution/sole-causes.ts";
 import { Demand } from "../../../src/engine/mechanisms/demand/demand.ts";
-import { RestartShortages, WAIT_REASON_UNKNOWN } from "../../../src/engine/mechanisms/recovery/shortages.ts";
-import { FreeCapacity } from "../../../src/engine/state/free-capacity.ts";
+import { RestartWaitCache, WAIT_REASON_UNKNOWN } from "../../../src/engine/mechanisms/recovery/shortages.ts";
+import { FreeCapacityIndexes } from "../../../src/engine/state/free-capacity.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
 import { withFailures } from "../../regression/stored-answers/result-digest.ts";
 import { cases, ciTest } from "../../support/cases.ts";
@@ -24,10 +24,10 @@ const disableEquivalenceClasses = () =>
  * path would have been taken.
  */
 function disableRetrySkipping(): () => number {
-  const { canSkipRest } = RestartShortages.prototype;
+  const { canSkipRest } = RestartWaitCache.prototype;
   let fastPathUses = 0;
-  vi.spyOn(RestartShortages.prototype, "cachedShortageOf").mockReturnValue(WAIT_REASON_UNKNOWN);
-  vi.spyOn(RestartShortages.prototype, "canSkipRest").mockImplementation(function (this: RestartShortages) {
+  vi.spyOn(RestartWaitCache.prototype, "cachedShortageOf").mockReturnValue(WAIT_REASON_UNKNOWN);
+  vi.spyOn(RestartWaitCache.prototype, "canSkipRest").mockImplementation(function (this: RestartWaitCache) {
     if (canSkipRest.call(this)) fastPathUses++;
     return false;
   });
@@ -123,7 +123,7 @@ script:
 `;
     const options = { policies: { rebalancing: { strategy, deviation: "3%", above: "60%", below: "30%" } } };
     const quick = simulate(scenario, 1, options);
-    vi.spyOn(FreeCapacity.prototype, "confining").mockReturnValue(undefined);
+    vi.spyOn(FreeCapacityIndexes.prototype, "confining").mockReturnValue(undefined);
     expect(quick).toEqual(simulate(scenario, 1, options));
     expect(quick.activity.rebalancing_moves[0]).toBeGreaterThan(0);
   },

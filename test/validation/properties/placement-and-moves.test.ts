@@ -6,10 +6,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
-  MAINTENANCE,
-  REBALANCING,
-  RETURN,
-  WARNING,
+  FAILURE_WARNING_MIGRATION,
+  MAINTENANCE_MIGRATION,
+  REBALANCING_MIGRATION,
+  RETURN_HOME_MIGRATION,
 } from "../../../src/engine/mechanisms/migration/outcomes.ts";
 import { cases } from "../../support/cases.ts";
 import { rowsOf } from "../../support/simulate.ts";
@@ -93,7 +93,12 @@ describe("random scenarios", () => {
     );
     expect(valid).toBeGreaterThan(RUNS / 2);
     expect(bound).toBeGreaterThan(RUNS / 3);
-    for (const reason of [REBALANCING, MAINTENANCE, RETURN, WARNING]) {
+    for (const reason of [
+      REBALANCING_MIGRATION,
+      MAINTENANCE_MIGRATION,
+      RETURN_HOME_MIGRATION,
+      FAILURE_WARNING_MIGRATION,
+    ]) {
       expect(reasons.get(reason)).toBeGreaterThan(RUNS / 8);
     }
   });

@@ -4,7 +4,7 @@
  */
 import { test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
-import { stratumAfter, stratumCount, UNDISTURBED } from "../../../src/engine/rare-events/strata.ts";
+import { stratumCount, stratumForFailureCount, UNDISTURBED } from "../../../src/engine/rare-events/strata.ts";
 import { modelFor, SEED } from "../../support/simulate.ts";
 import { expectMean } from "../closed-forms/expect-exact.ts";
 
@@ -28,7 +28,7 @@ test.each([5, 13, 40, 200])(
     const frequencies = new Float64Array(stratumCount({ classes: 1 }));
     frequencies[UNDISTURBED] = 20 / model.horizon;
     const weightOfFirst = 2 / MTBF / frequencies[UNDISTURBED];
-    frequencies[stratumAfter(1, 0, { classes: 1 })] = planned / REPAIR / weightOfFirst;
+    frequencies[stratumForFailureCount(1, 0, { classes: 1 })] = planned / REPAIR / weightOfFirst;
     const plan = { classes: simulation.classes.map(({ name }) => name), frequencies };
     const shares = Array.from({ length: 100 }, (_, replication) => {
       simulation.run(SEED, replication, plan);

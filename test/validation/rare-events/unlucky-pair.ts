@@ -5,10 +5,10 @@
  */
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
-import { unavailabilitiesOf } from "../../../src/metrics/definitions/service/unavailability.ts";
+import { unavailabilitiesOfRun } from "../../../src/metrics/definitions/service/unavailability.ts";
 import type { Model } from "../../../src/model/model.ts";
 import { chooseSampling, type SamplingSetup } from "../../../src/runner/method.ts";
-import { replan } from "../../../src/runner/pilot.ts";
+import { extendForPrecision } from "../../../src/runner/pilot.ts";
 import { initialPlan } from "../../../src/runner/plan.ts";
 import { DEFAULT_PRECISION_GOAL } from "../../../src/runner/precision.ts";
 import { decidingEstimates } from "../../../src/runner/slo-intervals.ts";
@@ -82,7 +82,7 @@ export async function runToPrecision(
       shares.push(simulation.takePilotStatistics().totals[0] / model.horizon);
     }
     const interval = availabilityInterval(Float64Array.from(shares), 0.95);
-    plan = replan(plan, [interval]);
+    plan = extendForPrecision(plan, [interval]);
     if (plan.replications === shares.length) return interval;
   }
 }
@@ -101,7 +101,7 @@ export async function runToDefault(model: Model, sampling: SamplingSetup, seed: 
       simulation.run(seed, run.replications, sampling.runner.plan);
       run.add(simulation.take());
     }
-    plan = replan(plan, decidingEstimates(run, plan.goal, 0.95));
+    plan = extendForPrecision(plan, decidingEstimates(run, plan.goal, 0.95));
   }
-  return unavailabilitiesOf(run, 0.95)[0];
+  return unavailabilitiesOfRun(run, 0.95)[0];
 }

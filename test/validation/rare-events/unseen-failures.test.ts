@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { outagesAtRatesOf, prescanOutages } from "../../../src/engine/rare-events/outage-prescan.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../src/metrics/estimates/estimate.ts";
 import { hasUnseenFailures, unseenFinding } from "../../../src/metrics/estimates/unseen-warnings.ts";
 import { structureOf } from "../../../src/model/structure/structure.ts";
 import { OutagePrescans } from "../../../src/runner/pool/outage-prescans.ts";
@@ -22,7 +22,7 @@ function plainRuns(text: string, replications: number, seeds: number) {
     const accumulator = new RunAccumulator(summary);
     for (let i = 0; i < replications; i++) simulation.run(String(seed + 1), i);
     accumulator.add(simulation.take());
-    const [service] = estimate(accumulator, 0.95).services;
+    const [service] = estimateRun(accumulator, 0.95).services;
     const isWarned = hasUnseenFailures(service);
     return {
       ...service,

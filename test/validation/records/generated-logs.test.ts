@@ -1,12 +1,12 @@
 /** Calibrates to logs that the engine generates with known site factors. */
 import seedrandom from "seedrandom";
 import { expect } from "vitest";
-import { durationShapeOf } from "../../../src/analysis/calibrate/expectation.ts";
+import { durationMomentsOf } from "../../../src/analysis/calibrate/expectation.ts";
 import {
   longestOfSimultaneousOutages,
   sampleOutages,
 } from "../../../src/analysis/calibrate/outage-sample.ts";
-import { factorAt, posteriorFactors } from "../../../src/analysis/calibrate/posterior.ts";
+import { factorQuantile, posteriorFactors } from "../../../src/analysis/calibrate/posterior.ts";
 import { EvaluationRunner } from "../../../src/analysis/designs/evaluation-runner.ts";
 import { DesignPool } from "../../../src/analysis/designs/pool.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
@@ -58,8 +58,8 @@ nightlyTest.each([...Object.entries(SITES).map(([name, site]) => [name, site, si
     const held = { rates: 0, times: 0 };
     for (let i = 0; i < LOGS; i++) {
       const truth = {
-        rates: factorAt(SITE_PRIOR.rates, random()),
-        times: factorAt(SITE_PRIOR.times, random()),
+        rates: factorQuantile(SITE_PRIOR.rates, random()),
+        times: factorQuantile(SITE_PRIOR.times, random()),
       };
       const simulation = new Simulation(withSiteFactors(real, truth));
       simulation.run("log", i);
@@ -73,7 +73,7 @@ nightlyTest.each([...Object.entries(SITES).map(([name, site]) => [name, site, si
         shortest: 60,
         outages: length,
         timed: length,
-        ...durationShapeOf(durations),
+        ...durationMomentsOf(durations),
       });
       for (const key in held)
         held[key] += Number(ranges[key][0] < truth[key] && truth[key] < ranges[key][1]) / LOGS;

@@ -5,16 +5,16 @@ import {
   checksFailedByCurrentEstate,
   describeUnknownInputs,
 } from "../../../src/analysis/size/input-checks.ts";
-import { capacityMinimum } from "../../../src/analysis/size/minimum.ts";
-import { sizeQuestion } from "../../../src/analysis/size/question.ts";
+import { smallestDesignByCapacity } from "../../../src/analysis/size/minimum.ts";
+import { prepareSizing } from "../../../src/analysis/size/question.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 
 export async function designOf(text, platform, { changes = {}, sheet, ...inputs } = {}) {
   const resolved = parseScenario(text, "site.yaml", changes);
   const asked = { platforms: [platform], prices: sheet && "prices.yaml", ...inputs };
-  const { families, today, prices, services } = sizeQuestion(resolved, compile(resolved), asked, sheet);
+  const { families, today, prices, services } = prepareSizing(resolved, compile(resolved), asked, sheet);
   const { clusters } = families.get(platform);
-  const found = await capacityMinimum(families.get(platform), async () => {});
+  const found = await smallestDesignByCapacity(families.get(platform), async () => {});
   if (!found.design) return found;
   return {
     ...describeHardware(found, { current: today, clusters, prices }),

@@ -1,5 +1,5 @@
 /** Declares what an entry of the catalog of changes must provide. */
-import type { ChangeKind, RealSetting } from "../advice.ts";
+import type { ChangeInstructions, ChangeKind } from "../advice.ts";
 import type { Patch } from "../patch.ts";
 import type { SiteView } from "./site.ts";
 
@@ -41,17 +41,17 @@ export interface Proposal {
   /** Overrides the kind of the entry. */
   readonly kind?: ChangeKind;
   readonly patch: Patch;
-  readonly setting: RealSetting;
+  readonly setting: ChangeInstructions;
   /** Set if the change is safe only if the subject keeps no local state, which its owner must confirm. */
   readonly assumesNoState?: boolean;
   /** An additional safety precondition that applies only to this subject. */
   readonly precondition?: string;
   /** A way in which the change can do harm, if the scenario does not model it. */
-  readonly hazard?: SideEffectScript;
+  readonly hazard?: HazardScript;
 }
 
 /** An event that a change makes worse, as a script to simulate with and without the change. */
-export interface SideEffectScript {
+export interface HazardScript {
   /** The event as a clause, such as "a rack loses its management network for 20 min". */
   readonly event: string;
   /** Examples of the event, as lines of a scenario's `script` without their times. */

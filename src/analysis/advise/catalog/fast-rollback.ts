@@ -2,7 +2,7 @@
 
 import { mean } from "../../../kernel/distributions.ts";
 import { isSoftwareStage } from "../../../model/causes/infrastructure.ts";
-import type { RealSetting } from "../advice.ts";
+import type { ChangeInstructions } from "../advice.ts";
 import { patchAt } from "../patch.ts";
 import { kubectlIn, workloadSetting, workloadTarget } from "./commands/kubectl.ts";
 import { procedureSetting } from "./commands/settings.ts";
@@ -46,7 +46,7 @@ export const fastRollback: CatalogEntry = {
     }),
 };
 
-function settingFor([first, ...others]: readonly SiteGroup[]): RealSetting {
+function settingFor([first, ...others]: readonly SiteGroup[]): ChangeInstructions {
   if (first === undefined || ![first, ...others].every(isRestartable))
     return procedureSetting("Keep the previous version ready, and rehearse the return to it.");
   const { kubectl, object } =

@@ -1,5 +1,5 @@
 /** Defines the events that several changes can make worse, such as an outage of the management network. */
-import type { SideEffectScript } from "./entry.ts";
+import type { HazardScript } from "./entry.ts";
 import type { SiteCluster, SiteView } from "./site.ts";
 
 /** The default limit on the number of components for which a hazard is simulated. */
@@ -20,7 +20,7 @@ export function hostOrLocationHazard(
   what: string,
   effect: string,
   minutes: number,
-): SideEffectScript {
+): HazardScript {
   const smallest = cluster.locations.at(-1);
   const names =
     smallest?.places.map(({ name }) => name) ?? cluster.hostNames.map((host) => `${cluster.name}/${host}`);
@@ -36,11 +36,11 @@ export function hostOrLocationHazard(
  * failure. Returns undefined if the scenario already models such failures for the cluster. The duration is an
  * assumption.
  */
-export function managementOutage(
+export function managementOutageHazard(
   { model }: SiteView,
   cluster: SiteCluster,
   minutes = 20,
-): SideEffectScript | undefined {
+): HazardScript | undefined {
   const hosts = new Set([...cluster.hosts, ...(cluster.below?.hosts ?? [])]);
   const ofDomains = [...hosts].flatMap((host) => model.hosts[host].requirements);
   const ofHosts = model.processes.filter(({ owner, subject }) => owner === "host" && hosts.has(subject));

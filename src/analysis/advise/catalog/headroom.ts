@@ -1,6 +1,6 @@
 /** Enlarges a pool of VMs so that it survives the loss of a location, a host or one VM. */
 
-import { clusterApiScale, usesClusterApi } from "./commands/cluster-api.ts";
+import { clusterApiScaleSetting, usesClusterApi } from "./commands/cluster-api.ts";
 import { procedureSetting } from "./commands/settings.ts";
 import type { CatalogEntry, Proposal } from "./entry.ts";
 import { resizingPatch } from "./patches/resizing.ts";
@@ -32,7 +32,7 @@ export const headroom: CatalogEntry = {
             patch: resizingPatch(site, group, count),
             setting:
               areNodes && usesClusterApi(site.model, group)
-                ? clusterApiScale("MachineDeployment", group, count)
+                ? clusterApiScaleSetting("MachineDeployment", group, count)
                 : procedureSetting("Create the VMs like the others, and add them to the service."),
           },
         ];

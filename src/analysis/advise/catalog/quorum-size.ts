@@ -1,6 +1,6 @@
 /** Grows a quorum to the next odd number of members, up to five. */
 import { patchAt } from "../patch.ts";
-import { clusterApiScale, usesClusterApi } from "./commands/cluster-api.ts";
+import { clusterApiScaleSetting, usesClusterApi } from "./commands/cluster-api.ts";
 import { procedureSetting } from "./commands/settings.ts";
 import type { CatalogEntry } from "./entry.ts";
 
@@ -32,7 +32,7 @@ export const quorumSize: CatalogEntry = {
           usesClusterApi(model, group) &&
           quorum.name.includes("etcd") &&
           /control|master|\bcp\b/.test(localName)
-            ? clusterApiScale("KubeadmControlPlane", group, count)
+            ? clusterApiScaleSetting("KubeadmControlPlane", group, count)
             : procedureSetting("Add the members one at a time, with the product's own procedure."),
       };
     }),

@@ -12,7 +12,7 @@ import { procedureSetting } from "./commands/settings.ts";
 import type { CatalogEntry, Proposal } from "./entry.ts";
 import { thirdLocation, unusedName } from "./patches/third-location.ts";
 import type { SiteView } from "./site.ts";
-import { type SplitQuorum, splitQuorums } from "./split-quorums.ts";
+import { findTwoLocationQuorums, type TwoLocationQuorum } from "./split-quorums.ts";
 
 const GIB = 2 ** 30;
 
@@ -24,7 +24,7 @@ export const quorumWitness: CatalogEntry = {
   sideEffects:
     "The new location is assumed to fail like the other two. It needs its own power and network, and a round-trip time well below the election timeout.",
   propose: (site) =>
-    grouped(splitQuorums(site), ({ places }) => places.join()).flatMap(([, quorums]) => {
+    grouped(findTwoLocationQuorums(site), ({ places }) => places.join()).flatMap(([, quorums]) => {
       const within = quorums.map((quorum) => inOwnCluster(site, quorum));
       const written = quorums.filter(({ path }) => path !== undefined);
       // A service that needs several quorums gains nothing until all of them have a witness.
@@ -38,7 +38,7 @@ export const quorumWitness: CatalogEntry = {
  * Proposes a witness server in a third location for all `quorums`. The server replaces one member of a quorum
  * of odd size, and joins a quorum of even size as an extra member.
  */
-function onServer(site: SiteView, quorums: readonly SplitQuorum[]): Proposal {
+function onServer(site: SiteView, quorums: readonly TwoLocationQuorum[]): Proposal {
   const [{ level, places }] = quorums;
   const { place, patch } = thirdLocation(site, level, places);
   const cluster = unusedName("witness", site.keysAt("clusters"));
@@ -63,7 +63,7 @@ function onServer(site: SiteView, quorums: readonly SplitQuorum[]): Proposal {
  * Proposes to add a host in a third location to the members' own cluster. Returns undefined unless the
  * members are one group of VMs that can move to that host.
  */
-function inOwnCluster(site: SiteView, { members, level, places }: SplitQuorum): Proposal | undefined {
+function inOwnCluster(site: SiteView, { members, level, places }: TwoLocationQuorum): Proposal | undefined {
   const group = site.vmGroups.find(({ instances }) =>
     members.every(({ kind, index }) => kind === "instance" && instances.includes(index)),
   );

@@ -12,7 +12,7 @@ import type { GroupSpec } from "../../../scenario/schema/workloads.ts";
 import { targetAndSloServices } from "../../designs/targets.ts";
 import { groupsAffecting } from "../dependents.ts";
 import type { SiteDesign } from "../design.ts";
-import { RealObjects } from "./commands/real-objects.ts";
+import { RealNameLookup } from "./commands/real-objects.ts";
 
 /** The kinds of location, from the largest to the smallest. */
 export const LOCATION_LEVELS = ["site", "zone", "room", "row", "rack"];
@@ -24,7 +24,7 @@ const PRODUCTS: Readonly<Record<string, string>> = {
 };
 
 /** The locations of one kind that together hold all hosts of a cluster. */
-export interface Locations {
+export interface LocationsAtLevel {
   readonly level: string;
   readonly places: readonly { readonly name: string; readonly hosts: readonly string[] }[];
 }
@@ -40,10 +40,10 @@ export interface SiteCluster extends Cluster {
    * The locations of the hosts by kind, from the largest kind to the smallest. A kind is listed only if the
    * hosts span several locations of it.
    */
-  readonly locations: readonly Locations[];
+  readonly locations: readonly LocationsAtLevel[];
   /** The cluster that runs the VMs that are this cluster's hosts, if it is nested. */
   readonly below?: SiteCluster;
-  readonly real: RealObjects;
+  readonly real: RealNameLookup;
   /**
    * Whether the scenario has several Kubernetes or KubeVirt clusters, so that kubectl commands need
    * `--context`.
@@ -177,7 +177,7 @@ export class SiteView {
 const sites = new WeakMap<SiteDesign, SiteView>();
 
 /** Returns the catalog's view of `design`, which is cached. */
-export function siteOf(design: SiteDesign): SiteView {
+export function siteViewOf(design: SiteDesign): SiteView {
   const site = sites.get(design) ?? new SiteView(design);
   sites.set(design, site);
   return site;
@@ -201,7 +201,7 @@ function clusterOf(design: SiteDesign, index: number): SiteCluster {
   const { domains, hosts, groups, instances } = model;
   const cluster = model.clusters[index];
   const hostNames = cluster.hosts.map((host) => withoutClusterPrefix(hosts[host].name));
-  const locations = LOCATION_LEVELS.flatMap((level): Locations[] => {
+  const locations = LOCATION_LEVELS.flatMap((level): LocationsAtLevel[] => {
     const all = [...domains.keys()].filter((domain) => domains[domain].level === level);
     const around = cluster.hosts.map((host) => enclosingSite(domains, hosts[host].requirements, all));
     const places = [...new Set(around)].sort((a, b) => a - b);
@@ -216,7 +216,7 @@ function clusterOf(design: SiteDesign, index: number): SiteCluster {
     product: productOf(cluster),
     hostNames,
     locations,
-    real: new RealObjects(
+    real: new RealNameLookup(
       realNames,
       cluster.name,
       Object.keys(resolved.scenario.clusters[cluster.name]?.hosts ?? {}),

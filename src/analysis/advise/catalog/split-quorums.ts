@@ -14,7 +14,7 @@ import { grouped } from "../../../text/format/grouped.ts";
 import { LOCATION_LEVELS, type SiteView } from "./site.ts";
 
 /** A quorum whose members span exactly two locations. */
-export interface SplitQuorum extends Pick<Quorum, "name" | "members"> {
+export interface TwoLocationQuorum extends Pick<Quorum, "name" | "members"> {
   /**
    * The scenario path of the member list. It is undefined for a built-in quorum, and for a quorum of a
    * service that has a `count`.
@@ -27,7 +27,7 @@ export interface SplitQuorum extends Pick<Quorum, "name" | "members"> {
 }
 
 /** Returns the quorums whose members span exactly two locations. */
-export function splitQuorums(site: SiteView): SplitQuorum[] {
+export function findTwoLocationQuorums(site: SiteView): TwoLocationQuorum[] {
   const { model } = site;
   const { domains } = model;
   return model.quorums.flatMap(({ name, members }, index) => {

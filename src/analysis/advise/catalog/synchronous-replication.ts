@@ -1,13 +1,13 @@
 /** Makes a primary wait for a standby before it acknowledges a write. */
 
 import type { FailoverManager } from "../../../model/service-data.ts";
-import type { RealSetting } from "../advice.ts";
+import type { ChangeInstructions } from "../advice.ts";
 import { patchAt } from "../patch.ts";
 import { placeholderFor } from "./commands/real-objects.ts";
 import { DOCUMENTATION_URLS, procedureSetting, sh, shellSetting } from "./commands/settings.ts";
 import type { CatalogEntry } from "./entry.ts";
 
-function settingOf(manager: FailoverManager | undefined, cluster: string): RealSetting {
+function settingOf(manager: FailoverManager | undefined, cluster: string): ChangeInstructions {
   if (manager === "patroni")
     return shellSetting(
       "synchronous_mode (only with Patroni)",

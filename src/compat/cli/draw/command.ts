@@ -1,6 +1,6 @@
 /** Registers the deprecated `quorate draw`, which draws the topology of a scenario as an SVG picture. */
 import type { Command } from "commander";
-import { parseDayTime, parseIndex, parseSeed } from "../../../cli/options/values.ts";
+import { parseIndex, parseSeed, parseSimulatedTime } from "../../../cli/options/values.ts";
 import type { DrawOptions } from "./draw.ts";
 
 export function registerDraw(program: Command): void {
@@ -12,7 +12,7 @@ export function registerDraw(program: Command): void {
     .option(
       "--at <time>",
       'draw the state at this simulated time, such as 34d or "day 34 07:12"',
-      parseDayTime,
+      parseSimulatedTime,
     )
     .option("-k, --replication <number>", "replication to draw, numbered from 0 (default: 0)", parseIndex)
     .option("-s, --seed <text>", "random seed for a scenario file (default: 1)", parseSeed)

@@ -2,12 +2,12 @@
 
 import { fidelityWarning } from "../../../analysis/replay/fidelity.ts";
 import { replaySource } from "../../../analysis/replay/source.ts";
-import { writeNamedFile } from "../../../cli/running/write-file.ts";
+import { writeOutputFile } from "../../../cli/running/write-file.ts";
 import { text } from "../../../report/document/document.ts";
 import { renderBlocks } from "../../../report/document/terminal.ts";
 import { appearanceOf } from "../../../report/terminal/appearance.ts";
 import { snapshotOf } from "../../../report/topology/snapshot.ts";
-import { impactLines, impactRemark, stateText } from "../../../report/views/play.ts";
+import { blastRadiusCaveat, blastRadiusLines, stateText } from "../../../report/views/play.ts";
 import { safeFileName } from "../../../storage/file-name.ts";
 import { formatDayTime } from "../../../text/format/day-time.ts";
 import { formatDuration } from "../../../text/format/format.ts";
@@ -45,8 +45,12 @@ export function draw(path: string, options: DrawOptions): void {
   const moment =
     clock === undefined ? "" : `-${seed}-replication-${replication}-${clock.replaceAll(/[ :]/g, "-")}`;
   const file = out ?? `${safeFileName(model.name + moment)}.svg`;
-  writeNamedFile(file, svg);
-  const summary = text(stateText(snapshot) || undefined, ...impactLines(snapshot), impactRemark(snapshot));
+  writeOutputFile(file, svg);
+  const summary = text(
+    stateText(snapshot) || undefined,
+    ...blastRadiusLines(snapshot),
+    blastRadiusCaveat(snapshot),
+  );
   process.stdout.write(`${file}: ${Math.ceil(svg.length / 1000)} kB\n`);
   process.stdout.write(renderBlocks(summary, appearanceOf(process.stdout)));
 }

@@ -12,7 +12,7 @@ export interface SvgBlock {
 }
 
 /** Returns `text` with control characters made visible, and with `&`, `<` and `>` escaped for SVG. */
-export function escaped(text: string): string {
+export function escapeSvgText(text: string): string {
   const entities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;" };
   return escapeUnsafeCharacters(text).replace(/[&<>]/g, (character) => entities[character]);
 }
@@ -35,7 +35,7 @@ export function text(content: string, style = "", size = 12): SvgBlock {
     width: textWidth(content, style.includes("bold") ? 1.08 * size : size),
     height: Math.ceil(1.3 * size),
     draw: (x, y) =>
-      `<text x="${x}" y="${y + size}" font-size="${size}"${style && ` class="${style}"`}>${escaped(content)}</text>`,
+      `<text x="${x}" y="${y + size}" font-size="${size}"${style && ` class="${style}"`}>${escapeSvgText(content)}</text>`,
   };
 }
 
@@ -50,7 +50,7 @@ export function frame(inner: SvgBlock, style: string, padding: number, title = "
     width: inner.width + 2 * padding,
     height,
     draw: (x, y, width) =>
-      `<g class="${style}">${title && `<title>${escaped(title)}</title>`}` +
+      `<g class="${style}">${title && `<title>${escapeSvgText(title)}</title>`}` +
       `<rect x="${x}" y="${y}" width="${width}" height="${height}" rx="3"/>` +
       `${inner.draw(x + padding, y + padding, width - 2 * padding)}</g>\n`,
   };
@@ -110,7 +110,7 @@ export function flow(blocks: readonly SvgBlock[], limit: number, gap: number, st
 }
 
 /** Gives all blocks the width of the widest, so that they line up when wrapped into rows. */
-export function aligned(blocks: readonly SvgBlock[]): SvgBlock[] {
+export function withEqualWidths(blocks: readonly SvgBlock[]): SvgBlock[] {
   const width = largest(blocks, "width");
   return blocks.map((block) => ({ ...block, width }));
 }

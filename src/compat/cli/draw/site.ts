@@ -1,15 +1,15 @@
 /** Lays out a site for SVG: locations as boxes, dependencies as bars, and hosts with instance cells. */
 
 import { conditionOf, isInService } from "../../../model/moment.ts";
-import type { Bar, Box } from "../../../report/topology/boxes.ts";
+import type { Box, DependencyBar } from "../../../report/topology/boxes.ts";
 import { type Guests, guestsOf } from "../../../report/topology/host.tsx";
-import { abbreviated, unqualifiedPartName } from "../../../report/topology/names.ts";
+import { abbreviateInstanceName, unqualifiedPartName } from "../../../report/topology/names.ts";
 import { CONDITION_TEXT } from "../../../report/topology/part.tsx";
-import { isFoldable } from "../../../report/topology/plan.ts";
+import { startsCollapsed } from "../../../report/topology/plan.ts";
 import type { SiteSnapshot } from "../../../report/topology/snapshot.ts";
 import { pluralize } from "../../../text/format/format.ts";
 import { nameList } from "../../../text/format/name-list.ts";
-import { aligned, column, flow, frame, row, type SvgBlock, space, text } from "./layout.ts";
+import { column, flow, frame, row, type SvgBlock, space, text, withEqualWidths } from "./layout.ts";
 
 interface SvgView extends SiteSnapshot {
   readonly guests: Guests;
@@ -38,7 +38,12 @@ function inside(view: SvgView, box: Box, width: number): SvgBlock {
   const boxes = box.boxes.map((inner) => place(view, inner, boxWidth));
   const hosts = box.hosts.map((host) => hostBlock(view, host));
   return column(
-    [...bars(false), flow(aligned(boxes), width, GAP), flow(aligned(hosts), width, GAP), ...bars(true)],
+    [
+      ...bars(false),
+      flow(withEqualWidths(boxes), width, GAP),
+      flow(withEqualWidths(hosts), width, GAP),
+      ...bars(true),
+    ],
     GAP,
   );
 }
@@ -50,7 +55,7 @@ function place(view: SvgView, box: Box, width: number): SvgBlock {
   const head =
     box.domain >= 0 ? label(view, part, kindOf(view, box.domain)) : text(nameList(names, 1), "bold");
   const out = box.hosts.filter((host) => !isInService(moment, host)).length;
-  const content = isFoldable(plan, box)
+  const content = startsCollapsed(plan, box)
     ? text(
         `${pluralize(box.hosts.length, "host")}${out > 0 ? `, ${out} out of service` : ""}`,
         out > 0 ? "alarm" : "",
@@ -59,7 +64,7 @@ function place(view: SvgView, box: Box, width: number): SvgBlock {
   return frame(column([head, content], GAP), `box ${box.domain >= 0 ? stateOf(view, part) : "up"}`, PADDING);
 }
 
-function barBlock(view: SvgView, box: Box, { domains, need, hosts }: Bar, width: number): SvgBlock {
+function barBlock(view: SvgView, box: Box, { domains, need, hosts }: DependencyBar, width: number): SvgBlock {
   const blocks = domains.map((domain) => {
     const part = view.plan.parts.firstDomain + domain;
     const isPartial = hosts.length > 0 && hosts.length < box.allHosts.length;
@@ -104,7 +109,8 @@ function cell(view: SvgView, part: number): SvgBlock {
   const inner = plan.hostIn[part - plan.parts.firstInstance];
   const shown = inner >= 0 && isInService(moment, part) && !isInService(moment, inner) ? inner : part;
   const role = plan.roles.get(part) ?? plan.roles.get(inner);
-  const name = inner >= 0 ? unqualifiedPartName(plan.names[part]) : role && abbreviated(plan.names[part]);
+  const name =
+    inner >= 0 ? unqualifiedPartName(plan.names[part]) : role && abbreviateInstanceName(plan.names[part]);
   const side = plan.scale === "rows" ? 12 : 4;
   const head = name && plan.scale === "rows" ? text(name, "", 9) : space(side, side);
   const nested = inner >= 0 ? guests[inner].map((guest) => cell(view, guest)) : [];

@@ -2,10 +2,10 @@
 import { isInService } from "../../../model/moment.ts";
 import { abbreviationsOf } from "../../../report/topology/plan.ts";
 import type { SiteSnapshot } from "../../../report/topology/snapshot.ts";
-import { impactLines, impactRemark, stateText } from "../../../report/views/play.ts";
+import { blastRadiusCaveat, blastRadiusLines, stateText } from "../../../report/views/play.ts";
 import { pluralize } from "../../../text/format/format.ts";
 import { wrap } from "../../../text/wrap.ts";
-import { column, escaped, flow, frame, row, type SvgBlock, space, text } from "./layout.ts";
+import { column, escapeSvgText, flow, frame, row, type SvgBlock, space, text } from "./layout.ts";
 import { serviceBadge, siteBlock } from "./site.ts";
 
 const WIDTH = 1040;
@@ -39,7 +39,10 @@ export function siteSvg(snapshot: SiteSnapshot, captions: readonly string[]): st
   const { name, title, domains, hosts, instances } = snapshot.plan.model;
   const counts = `${pluralize(domains.length, "failure domain")}, ${pluralize(hosts.length, "host")} and ${pluralize(instances.length, "instance")}.`;
   const above = [counts, ...captions, stateText(snapshot)].filter((sentence) => sentence !== "");
-  const below = [...impactLines(snapshot).map((line) => line.text), impactRemark(snapshot) ?? []].flat();
+  const below = [
+    ...blastRadiusLines(snapshot).map((line) => line.text),
+    blastRadiusCaveat(snapshot) ?? [],
+  ].flat();
   const content = [
     column(
       wrap(title || name, 70).map((line) => text(line, "bold", 20)),
@@ -61,8 +64,8 @@ export function siteSvg(snapshot: SiteSnapshot, captions: readonly string[]): st
   );
   const { width, height } = page;
   return `<svg xmlns="http://www.w3.org/2000/svg" class="quorate-site" role="img" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" font-family="system-ui, Arial, sans-serif">
-<title>${escaped(title || name)}</title>
-<desc>${escaped([...above, ...below].join(" "))}</desc>
+<title>${escapeSvgText(title || name)}</title>
+<desc>${escapeSvgText([...above, ...below].join(" "))}</desc>
 <style>${STYLE}</style>
 ${page.draw(0, 0, width)}</svg>
 `;

@@ -16,7 +16,7 @@ function levelOf(kind: string): string {
  * Adds `levels` to the JSON summary of a built-in failure data set. The field lists the kinds of components
  * that the data covers, under their 0.1.0 names (`power-feed` for `feed`).
  */
-export function withLevelNames(entry: { readonly kinds: readonly string[] }): object {
+export function withLegacyLevelNames(entry: { readonly kinds: readonly string[] }): object {
   return { ...entry, levels: entry.kinds.map(levelOf) };
 }
 

@@ -4,7 +4,7 @@
  */
 import { parse } from "yaml";
 import type { Platform } from "../../../catalog/platforms/index.ts";
-import { parseScenario, type Resolved } from "../../../scenario/index.ts";
+import { parseScenario, type ResolvedScenario } from "../../../scenario/index.ts";
 import { parsePath, valueAt } from "../../../scenario/paths.ts";
 import { POLICY_SETTINGS } from "../../../scenario/schema/policies.ts";
 import type { Settings } from "../../../scenario/schema/type.ts";
@@ -24,7 +24,7 @@ export interface LegacyDefault {
  * The effective values of a minimal scenario that is loaded only to find out its defaults. `values` holds
  * them as the rows that `quorate explain` prints, and `raw` as data in the current scenario format.
  */
-type Probe = Pick<Resolved, "values" | "raw">;
+type Probe = Pick<ResolvedScenario, "values" | "raw">;
 
 /**
  * A minimal scenario that is loaded to find out a platform's defaults. If it sets a cluster option that

@@ -54,7 +54,7 @@ function withTextDefaults(node: unknown, key = "", parent = ""): unknown {
 }
 
 /** Adds the fields `methods`, `settings` and `general` of release 0.1.0 to a platform's JSON. */
-export function withSettings(platform: Platform): object {
+export function withLegacyPlatformFields(platform: Platform): object {
   const methods = METHODS[platform.name];
   const fields = withLegacyRecoveryMethods(withTextDefaults(platform) as Named);
   if (methods === undefined) return { ...fields, settings: [], general: [] };

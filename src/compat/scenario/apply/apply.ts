@@ -5,11 +5,11 @@
 import type { LegacyRunSettings, Model } from "../../../model/model.ts";
 import type { Compilation } from "../../../scenario/compile/compilation.ts";
 import type { OldScenario } from "../grammar/scenario.ts";
-import type { Legacy } from "../open.ts";
+import type { LegacyScenario } from "../open.ts";
 import { applyCommonCauses, badChangesOf, operatorErrorsOf } from "./causes.ts";
 import { ApplyContext } from "./context.ts";
 import { costOf } from "./cost.ts";
-import { applyDomains, restoreKinds } from "./domains.ts";
+import { applyDomains, resetDomainLevelsToKinds } from "./domains.ts";
 import { applyFailures, renameJoinedCauses } from "./failures.ts";
 import { applyPolicies } from "./policies.ts";
 import { applyRules } from "./rules.ts";
@@ -26,7 +26,7 @@ const REPLICATIONS = 200;
  */
 export function applyLegacy(
   compilation: Compilation,
-  { settings, recordings, expansion }: Legacy,
+  { settings, recordings, expansion }: LegacyScenario,
 ): (model: Model) => Model {
   // After an error, the compiled components may be incomplete.
   if (compilation.diagnostics.length > 0) return (model) => model;
@@ -41,7 +41,7 @@ export function applyLegacy(
     applyServices(context, expansion.tenants);
     renameJoinedCauses(context);
     applyCommonCauses(context);
-    restoreKinds(context);
+    resetDomainLevelsToKinds(context);
     return {
       ...model,
       services: compilation.services,

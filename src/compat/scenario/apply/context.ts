@@ -4,7 +4,7 @@
  */
 import type { Compilation } from "../../../scenario/compile/compilation.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
-import { suggestion } from "../../../text/nearest.ts";
+import { spellingSuggestionText } from "../../../text/nearest.ts";
 import type { OldCluster } from "../grammar/clusters.ts";
 import type { OldScenario } from "../grammar/scenario.ts";
 import { markAsOldPath } from "../positions.ts";
@@ -72,7 +72,10 @@ export class ApplyContext {
   }
 
   reportUnknown(path: KeyPath, kind: string, name: string, known: Iterable<string>): void {
-    this.report(path, `there is no ${kind} ${JSON.stringify(name)}; ${suggestion(name, [...known])}`);
+    this.report(
+      path,
+      `there is no ${kind} ${JSON.stringify(name)}; ${spellingSuggestionText(name, [...known])}`,
+    );
   }
 
   /** Returns the components called `name`. If there are none, it reports an error and returns []. */
@@ -116,7 +119,7 @@ export function componentsInCluster(cluster: string, sets: ComponentsByName): Co
  * Replaces the contents of `list` in place, because the compiler state and the compiled model share the
  * array.
  */
-export function replaceAll<T>(list: T[], items: readonly T[]): void {
+export function replaceArrayContents<T>(list: T[], items: readonly T[]): void {
   list.length = 0;
   for (const item of items) list.push(item);
 }

@@ -4,8 +4,8 @@ import { ancestorsOf } from "../../../scenario/compile/domains/domain-graph.ts";
 import { checkDepth } from "../../../scenario/compile/limits.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
 import { effectOfDomain } from "../defaults.ts";
-import type { Membership } from "../grammar/clusters.ts";
-import { compact, isSame } from "../old.ts";
+import type { DomainMembership } from "../grammar/clusters.ts";
+import { hasSameJson, withoutUndefinedValues } from "../old.ts";
 import { markAsOldPath } from "../positions.ts";
 import type { ApplyContext } from "./context.ts";
 
@@ -29,7 +29,12 @@ export function applyDomains(context: ApplyContext): void {
     (context.domains.get(name) ?? []).map((domain, index) => ({ name, spec, domain, index })),
   );
   const losses = declared.map(
-    ({ spec }) => compact({ effect: effectOfDomain(spec), after: spec.after, slow: spec.slow }) as DomainLoss,
+    ({ spec }) =>
+      withoutUndefinedValues({
+        effect: effectOfDomain(spec),
+        after: spec.after,
+        slow: spec.slow,
+      }) as DomainLoss,
   );
   for (const { name, spec, domain, index } of declared) {
     const path = ["domains", name, "in"];
@@ -61,7 +66,7 @@ export function applyDomains(context: ApplyContext): void {
  */
 function placeHosts(context: ApplyContext, losses: readonly DomainLoss[]): void {
   const { hosts, clusters } = context.compilation;
-  const place = (members: readonly number[], membership: Membership | undefined, path: KeyPath) => {
+  const place = (members: readonly number[], membership: DomainMembership | undefined, path: KeyPath) => {
     members.forEach((host, index) => {
       const requirements = requirementsOf(context, losses, membership, { index, of: members.length }, path);
       hosts[host] = { ...hosts[host], requirements };
@@ -82,7 +87,7 @@ function placeHosts(context: ApplyContext, losses: readonly DomainLoss[]): void 
 function requirementsOf(
   context: ApplyContext,
   losses: readonly DomainLoss[],
-  membership: Membership = [],
+  membership: DomainMembership = [],
   position: Position,
   path: KeyPath,
 ): Requirement[] {
@@ -110,7 +115,7 @@ function requirementsOf(
 function redundancyOf(
   context: ApplyContext,
   losses: readonly DomainLoss[],
-  { of, atLeast, after }: Exclude<Membership[number], string>,
+  { of, atLeast, after }: Exclude<DomainMembership[number], string>,
   path: KeyPath,
 ): Requirement[] {
   const sets = of.map((name, i) => context.find(context.domains, name, "domain", [...path, "of", i]));
@@ -123,7 +128,7 @@ function redundancyOf(
     );
   const loss = losses[domains[0]];
   const differIn = (key: keyof DomainLoss) =>
-    domains.some((domain) => !isSame(losses[domain][key], loss[key]));
+    domains.some((domain) => !hasSameJson(losses[domain][key], loss[key]));
   if (differIn("effect") || differIn("slow"))
     context.report([...path, "of"], 'redundant domains must have the same "effect" and "slow"');
   if (after === undefined && differIn("after"))
@@ -136,7 +141,7 @@ function redundancyOf(
  * compilation, `level` temporarily holds the label from the 0.1.0 file, because that file's placement rules
  * and datastores refer to it.
  */
-export function restoreKinds({ compilation: { domains, domainSpecs } }: ApplyContext): void {
+export function resetDomainLevelsToKinds({ compilation: { domains, domainSpecs } }: ApplyContext): void {
   domains.forEach((domain, i) => {
     domains[i] = { ...domain, level: domainSpecs[i].kind };
   });

@@ -5,7 +5,7 @@
 import type { Cluster } from "../../../model/clusters.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import { POLICY_SETTINGS } from "../../../scenario/schema/policies.ts";
-import { lowestClockRate, strategyDefaults } from "../defaults.ts";
+import { lowestClockRate, oldRebalancingDefaults } from "../defaults.ts";
 import type { OldCluster } from "../grammar/clusters.ts";
 import type { ApplyContext, ClusterEntry } from "./context.ts";
 
@@ -18,7 +18,7 @@ const POLICIES = [
   "maintenance",
   "proactive",
 ] as const;
-export type Policy = (typeof POLICIES)[number];
+export type PolicyName = (typeof POLICIES)[number];
 
 /**
  * The clock rate, in hertz, that the default HA slot size assumes. vSphere's default is 32 MHz, which
@@ -34,9 +34,9 @@ const SHARES = { low: 500, normal: 1000, high: 2000 } as const;
  * Returns the settings of a 0.1.0 cluster that can be copied directly, because a policy of the simulation
  * engine has a field of the same name.
  */
-export function policyValuesOf(spec: OldCluster): { policy: Policy; key: string; value: unknown }[] {
+export function policyValuesOf(spec: OldCluster): { policy: PolicyName; key: string; value: unknown }[] {
   const rebalancing = {
-    ...strategyDefaults(spec.platform, spec.rebalancing?.strategy),
+    ...oldRebalancingDefaults(spec.platform, spec.rebalancing?.strategy),
     ...spec.rebalancing,
   };
   return POLICIES.flatMap((policy) =>

@@ -4,14 +4,14 @@
  */
 import type { Rule } from "../../../model/rules.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
-import type { OldRule } from "../grammar/clusters.ts";
+import type { OldPlacementRule } from "../grammar/clusters.ts";
 import { markAsOldPath } from "../positions.ts";
 import {
   type ApplyContext,
   type ClusterEntry,
   type ComponentsByName,
   componentsInCluster,
-  replaceAll,
+  replaceArrayContents,
 } from "./context.ts";
 
 const NOWHERE = -1;
@@ -24,7 +24,7 @@ export function applyRules(context: ApplyContext): void {
       .map(([name, rule]) => ruleOf(context, cluster, members, name, rule));
   });
   const pins = rules.filter(({ kind, must }) => kind === "pin" && must);
-  replaceAll(
+  replaceArrayContents(
     context.compilation.rules,
     rules.map((rule) => (rule.kind === "spread" ? withoutExcludedHosts(rule, pins) : rule)),
   );
@@ -35,7 +35,7 @@ function ruleOf(
   cluster: ClusterEntry,
   members: ComponentsByName,
   name: string,
-  rule: OldRule,
+  rule: OldPlacementRule,
 ): Rule {
   const path = [...cluster.path, "rules", name];
   const kind = rule.separate ? "separate" : rule.spread ? "spread" : "pin";
@@ -44,7 +44,7 @@ function ruleOf(
     context.find(members, member, "instance or group", [...path, kind, i]),
   );
   const instances = [...new Set(sets.flat())];
-  const { placeOfHost, places } = placesOf(context, cluster, over, [...path, "over"]);
+  const { placeOfHost, places } = numberSpreadPlaces(context, cluster, over, [...path, "over"]);
   const must = strength === "must";
   if (kind === "separate" && must && places > 0 && instances.length > places)
     context.report(
@@ -85,7 +85,7 @@ function withoutExcludedHosts(rule: Rule, pins: readonly Rule[]): Rule {
  * Assigns numbers, starting at 0, to the places over which a cluster's instances can be spread. The places
  * are the cluster's hosts, or their failure domains of the kind that `over` names, such as `rack`.
  */
-export function placesOf(
+export function numberSpreadPlaces(
   context: ApplyContext,
   cluster: ClusterEntry,
   over: string,

@@ -6,12 +6,17 @@ import type { Part, Term } from "../../../model/services.ts";
 import { checkDepth } from "../../../scenario/compile/limits.ts";
 import { reachableFrom } from "../../../scenario/compile/reach.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
-import type { OldTerm } from "../grammar/scenario.ts";
+import type { OldServiceRequirement } from "../grammar/scenario.ts";
 import { quorumDefaults } from "../inherited.ts";
 import { markAsOldPath } from "../positions.ts";
-import { type ApplyContext, type ComponentsByName, indexComponentsByName, replaceAll } from "./context.ts";
+import {
+  type ApplyContext,
+  type ComponentsByName,
+  indexComponentsByName,
+  replaceArrayContents,
+} from "./context.ts";
 
-type TermKey = Exclude<keyof OldTerm, "atLeast">;
+type TermKey = Exclude<keyof OldServiceRequirement, "atLeast">;
 
 /**
  * Maps each key of a 0.1.0 service requirement to the kind of component that it refers to, and to the name
@@ -43,7 +48,7 @@ export function applyServices(context: ApplyContext, tenants: ReadonlyMap<string
     checkDistinct(context, members, path);
     return { name, members, ...quorumDefaults(name).values, ...times };
   });
-  replaceAll(compilation.quorums, compiled);
+  replaceArrayContents(compilation.quorums, compiled);
   Object.entries(services).forEach(([name, { requires }], i) => {
     const terms = requires.map((term, n) => termOf(context, kinds, term, ["services", name, "requires", n]));
     const oneOf = tenants.get(name);
@@ -67,7 +72,7 @@ function groupsOf({ compilation: { groups }, instances }: ApplyContext): Compone
   ]);
 }
 
-function partsOf(context: ApplyContext, kinds: Kinds, term: OldTerm, path: KeyPath): Part[] {
+function partsOf(context: ApplyContext, kinds: Kinds, term: OldServiceRequirement, path: KeyPath): Part[] {
   return (Object.keys(kinds) as TermKey[]).flatMap((key) => {
     const [kind, sets] = kinds[key];
     return [term[key] ?? []]
@@ -79,7 +84,7 @@ function partsOf(context: ApplyContext, kinds: Kinds, term: OldTerm, path: KeyPa
   });
 }
 
-function termOf(context: ApplyContext, kinds: Kinds, term: OldTerm, path: KeyPath): Term {
+function termOf(context: ApplyContext, kinds: Kinds, term: OldServiceRequirement, path: KeyPath): Term {
   const parts = partsOf(context, kinds, term, path);
   checkDistinct(context, parts, path);
   const { atLeast } = term;

@@ -3,18 +3,18 @@
  * have several that use the same storage product.
  */
 import type { Datastore, ReplicatedDatastore } from "../../../model/datastores.ts";
-import { PLATFORMS, storesOf } from "../defaults.ts";
+import { OLD_PLATFORM_DEFAULTS, storesOf } from "../defaults.ts";
 import type { OldStore } from "../grammar/clusters.ts";
 import { storeDefaults } from "../inherited.ts";
-import { type ApplyContext, type ClusterEntry, replaceAll } from "./context.ts";
-import { placesOf } from "./rules.ts";
+import { type ApplyContext, type ClusterEntry, replaceArrayContents } from "./context.ts";
+import { numberSpreadPlaces } from "./rules.ts";
 
 /** The values of an instance group's scenario key `storage` that do not name a datastore. */
 const WITHOUT_STORE = ["shared", "local", "ephemeral"];
 
 export function applyStores(context: ApplyContext): void {
   const { groups, stores } = context.compilation;
-  replaceAll(
+  replaceArrayContents(
     stores,
     context.clusters.flatMap((cluster) =>
       Object.entries(storesOf(cluster.spec.platform, cluster.spec.storage)).map(([name, spec]) =>
@@ -25,7 +25,7 @@ export function applyStores(context: ApplyContext): void {
   groups.forEach((group, i) => {
     const { name, spec, path } = context.clusters[group.cluster];
     const key = group.name.slice(name.length + 1);
-    const { storage = PLATFORMS[spec.platform].storage } = spec.instances?.[key] ?? {};
+    const { storage = OLD_PLATFORM_DEFAULTS[spec.platform].storage } = spec.instances?.[key] ?? {};
     if (WITHOUT_STORE.includes(storage)) return;
     const store = stores.findIndex((other) => other.name === `${name}/${storage}`);
     const known = [...WITHOUT_STORE, ...Object.keys(spec.storage ?? {})];
@@ -50,10 +50,10 @@ function storeOf(context: ApplyContext, cluster: ClusterEntry, name: string, spe
       );
     return { ...common, kind: "external", domain: found[0] ?? 0 };
   }
-  if ((spec.replicas ?? PLATFORMS[platform].replicas) === undefined)
+  if ((spec.replicas ?? OLD_PLATFORM_DEFAULTS[platform].replicas) === undefined)
     context.report(path, "one of domain, replicas is required");
   const policy = { ...storeDefaults(platform, name, spec).values, ...settings };
-  const places = placesOf(context, cluster, over, [...path, "over"]);
+  const places = numberSpreadPlaces(context, cluster, over, [...path, "over"]);
   const most = Math.min(policy.replicas + policy.witnesses, places.places || Infinity);
   if (policy.need > most)
     context.report(
@@ -67,7 +67,7 @@ function storeOf(context: ApplyContext, cluster: ClusterEntry, name: string, spe
     kind: "replicated",
     ...places,
     ...policy,
-    maintenance: maintenanceOf(policy.maintenance, maintenance?.keepsVolumes),
+    maintenance: datastoreMaintenancePolicy(policy.maintenance, maintenance?.keepsVolumes),
   };
 }
 
@@ -77,7 +77,7 @@ type StoreMaintenance = ReplicatedDatastore["maintenance"];
  * Returns the policy for when a datastore's hosts may enter maintenance. `keepsVolumes`, from the 0.1.0
  * scenario format, tells whether volumes must stay available during maintenance.
  */
-export function maintenanceOf(
+export function datastoreMaintenancePolicy(
   byDefault: StoreMaintenance,
   keepsVolumes: boolean | undefined,
 ): StoreMaintenance {

@@ -1,6 +1,6 @@
 /** The 0.1.0 grammar of clusters: hosts, instances, placement rules and datastores. */
 import { HOUR } from "../../../text/units.ts";
-import { PLATFORMS } from "../defaults.ts";
+import { OLD_PLATFORM_DEFAULTS } from "../defaults.ts";
 import { hostFailures } from "./failures.ts";
 import * as policies from "./policies.ts";
 import {
@@ -8,13 +8,13 @@ import {
   either,
   list,
   map,
-  named,
+  mapOfNamedEntries,
+  mapOfNamedSections,
   noLongerSimulated,
   oneOrMore,
   type ParsedBy,
   refined,
   section,
-  sections,
   translated,
 } from "./rules.ts";
 import {
@@ -45,8 +45,8 @@ const redundancy = map(
 /**
  * The grammar rule for the scenario key `in`, which lists the failure domains that a host or domain is in.
  */
-export const membership = appliedToModel(list(either(isText, text, redundancy), 0));
-export type Membership = ParsedBy<typeof membership>;
+export const domainMembership = appliedToModel(list(either(isText, text, redundancy), 0));
+export type DomainMembership = ParsedBy<typeof domainMembership>;
 
 const hostFields = {
   count: translated(count()),
@@ -65,7 +65,7 @@ const hostFields = {
     'rebuilds share the migration network; remove it, and limit rebuilds with the datastore\'s "rebuildBandwidth"',
   ),
   cpuClass: translated(count(1, 1000)),
-  in: membership,
+  in: domainMembership,
   boot: translated(orWord(distribution, "instance")),
   joins: translated(positiveDuration),
   age: translated(duration),
@@ -73,7 +73,7 @@ const hostFields = {
 };
 
 const hosts = section(
-  { ...hostFields, groups: sections(section(hostFields, { oneOf: [["count", "instances"]] })) },
+  { ...hostFields, groups: mapOfNamedSections(section(hostFields, { oneOf: [["count", "instances"]] })) },
   { oneOf: [["count", "instances", "groups"]] },
 );
 
@@ -122,7 +122,7 @@ export const instanceFields = {
 };
 
 /** The grammar rule for whether a placement rule is hard (`must`) or soft (`should`). */
-export const strength = word("must", "should");
+export const placementRuleStrength = word("must", "should");
 
 const rule = map(
   {
@@ -136,7 +136,7 @@ const rule = map(
     to: list(text),
     spread: list(text),
     maxSkew: count(),
-    strength,
+    strength: placementRuleStrength,
     over: text,
   },
   { oneOf: [["separate", "together", "pin", "spread"]] },
@@ -163,13 +163,13 @@ const store = map(
 
 export const cluster = section(
   {
-    platform: translated(word(...Object.keys(PLATFORMS))),
+    platform: translated(word(...Object.keys(OLD_PLATFORM_DEFAULTS))),
     hosts,
     evc: translated(flag),
-    pools: translated(named(map({ shares, reservation }))),
-    instances: sections(section({ count: translated(count(1, 1_000_000)), ...instanceFields })),
-    rules: appliedToModel(named(rule)),
-    storage: appliedToModel(named(store)),
+    pools: translated(mapOfNamedEntries(map({ shares, reservation }))),
+    instances: mapOfNamedSections(section({ count: translated(count(1, 1_000_000)), ...instanceFields })),
+    rules: appliedToModel(mapOfNamedEntries(rule)),
+    storage: appliedToModel(mapOfNamedEntries(store)),
     management: translated(text),
     ...policies,
   },
@@ -177,6 +177,6 @@ export const cluster = section(
 );
 
 export type OldCluster = ParsedBy<typeof cluster>;
-export type OldRule = ParsedBy<typeof rule>;
+export type OldPlacementRule = ParsedBy<typeof rule>;
 /** A parsed datastore of a 0.1.0 cluster. */
 export type OldStore = ParsedBy<typeof store>;

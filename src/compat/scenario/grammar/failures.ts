@@ -6,7 +6,7 @@ import {
   type GrammarRule,
   list,
   map,
-  named,
+  mapOfNamedEntries,
   refined,
   removedSettingError,
   translated,
@@ -23,7 +23,7 @@ import {
   positiveDuration,
   slowness,
   text,
-  withSlowness,
+  withSlowKeyCheck,
   word,
 } from "./values.ts";
 
@@ -90,7 +90,7 @@ function failures<T>(
     (written, path, checked) => {
       const { from, ...modes } = mapOf(written);
       if (from !== undefined) text(from, [...path, "from"], checked);
-      return named(from === undefined ? whole : partial)(modes, path, checked);
+      return mapOfNamedEntries(from === undefined ? whole : partial)(modes, path, checked);
     },
     refined(text, () => ({})),
   );
@@ -101,7 +101,7 @@ const WHOLE = { oneOf: ALTERNATIVES, exclusive: [ONLY_RATES] };
 const PARTIAL = { exclusive: [...ALTERNATIVES, ONLY_RATES] };
 
 export const hostFailures = translated(
-  failures(withSlowness(map(ofHost, WHOLE)), withSlowness(map(ofHost, PARTIAL))),
+  failures(withSlowKeyCheck(map(ofHost, WHOLE)), withSlowKeyCheck(map(ofHost, PARTIAL))),
 );
 export const domainFailures = translated(failures(map(process, WHOLE), map(process, PARTIAL)));
 
@@ -130,7 +130,7 @@ const commonCause = map(
 );
 
 export const commonCauses = appliedToModel(
-  named(
+  mapOfNamedEntries(
     refined(commonCause, (cause, _, path, checked) => {
       // `whenBack` says whether a cascading failure continues after its trigger recovers. That matters only
       // if the key `spread` staggers the failures over time. Otherwise all components fail at once.

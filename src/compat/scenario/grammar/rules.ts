@@ -12,14 +12,14 @@ import {
   type Reader,
 } from "../../../scenario/schema/config-node.ts";
 import { describeValue, nameProblem } from "../../../scenario/schema/type.ts";
-import { suggestion } from "../../../text/nearest.ts";
+import { spellingSuggestionText } from "../../../text/nearest.ts";
 import { isMap } from "../old.ts";
 
 /**
  * Collects the findings of checking a 0.1.0 scenario against the grammar: errors, keys to apply directly to
  * the compiled model, and keys that are no longer simulated.
  */
-export class Checked {
+export class GrammarFindings {
   readonly reading = new ReadContext();
   /**
    * The keys whose values are set directly on the compiled model instead of being translated to the current
@@ -42,7 +42,7 @@ export class Checked {
  * A function that checks and parses the value at `path`. Its result is meaningless if it reported an error to
  * `checked`.
  */
-export type GrammarRule<T> = (written: unknown, path: KeyPath, checked: Checked) => T;
+export type GrammarRule<T> = (written: unknown, path: KeyPath, checked: GrammarFindings) => T;
 type Classified<T> = GrammarRule<T> & { readonly isClassified: true };
 /** The type of the value that the grammar rule `R` returns. */
 export type ParsedBy<R> = R extends GrammarRule<infer T> ? T : never;
@@ -84,7 +84,7 @@ export function map<F extends FieldRules, R extends keyof F & string = never>(
       else
         checked.report(
           [...path, key],
-          `unknown key in a version 0.1.0 scenario; ${suggestion(key, keys)}`,
+          `unknown key in a version 0.1.0 scenario; ${spellingSuggestionText(key, keys)}`,
           true,
         );
     }
@@ -103,7 +103,7 @@ export function map<F extends FieldRules, R extends keyof F & string = never>(
 /**
  * Returns a rule for a map whose keys are names that the user chooses, and whose values each follow `rule`.
  */
-export function named<T>(rule: GrammarRule<T>): GrammarRule<Readonly<Record<string, T>>> {
+export function mapOfNamedEntries<T>(rule: GrammarRule<T>): GrammarRule<Readonly<Record<string, T>>> {
   return (written, path, checked) => {
     if (!isMap(written)) checked.report(path, `${describeValue(written)} is not a map of named entries`);
     const entries = Object.entries(isMap(written) ? written : {}).map(([name, value]) => {
@@ -148,7 +148,7 @@ export function either<A, B>(
  */
 export function refined<A, B>(
   rule: GrammarRule<A>,
-  next: (value: A, written: unknown, path: KeyPath, checked: Checked) => B,
+  next: (value: A, written: unknown, path: KeyPath, checked: GrammarFindings) => B,
 ): GrammarRule<B> {
   return (written, path, checked) => {
     const before = checked.errors.length;
@@ -218,6 +218,6 @@ export function section<
  * Returns a rule for a map of user-named entries, such as clusters, that each follow `rule`. The result
  * counts as classified (translated, applied or removed), because `rule` already is.
  */
-export function sections<T>(rule: Classified<T>): Classified<Readonly<Record<string, T>>> {
-  return classified(named(rule));
+export function mapOfNamedSections<T>(rule: Classified<T>): Classified<Readonly<Record<string, T>>> {
+  return classified(mapOfNamedEntries(rule));
 }

@@ -1,10 +1,10 @@
 /** The top level of the 0.1.0 grammar. It is frozen: it lists exactly the keys of that release. */
 import { money } from "../../../scenario/schema/money.ts";
-import { nearest } from "../../../text/nearest.ts";
+import { mostSimilarName } from "../../../text/nearest.ts";
 import { HOUR } from "../../../text/units.ts";
-import { LEVELS } from "../defaults.ts";
+import { BUILT_IN_DOMAIN_LEVELS } from "../defaults.ts";
 import { mapOf } from "../old.ts";
-import { cluster, instanceFields, membership, strength } from "./clusters.ts";
+import { cluster, domainMembership, instanceFields, placementRuleStrength } from "./clusters.ts";
 import { commonCauses, domainFailures } from "./failures.ts";
 import {
   appliedToModel,
@@ -12,14 +12,14 @@ import {
   type GrammarRule,
   list,
   map,
-  named,
+  mapOfNamedEntries,
+  mapOfNamedSections,
   noLongerSimulated,
   oneOrMore,
   type ParsedBy,
   refined,
   scalar,
   section,
-  sections,
   translated,
 } from "./rules.ts";
 import {
@@ -36,7 +36,7 @@ import {
   positivePercentage,
   slowness,
   text,
-  withSlowness,
+  withSlowKeyCheck,
   word,
 } from "./values.ts";
 
@@ -46,7 +46,9 @@ import {
  * hosts.
  */
 const level = refined(name, (value, _, path, checked) => {
-  const meant = LEVELS.includes(value) ? undefined : nearest(value, LEVELS);
+  const meant = BUILT_IN_DOMAIN_LEVELS.includes(value)
+    ? undefined
+    : mostSimilarName(value, BUILT_IN_DOMAIN_LEVELS);
   if (meant !== undefined)
     checked.report(path, `"${value}" resembles a known level; did you mean "${meant}"?`);
   return value;
@@ -56,7 +58,7 @@ const domain = section(
   {
     level: translated(level),
     count: translated(count(1, 10_000)),
-    in: membership,
+    in: domainMembership,
     effect: appliedToModel(effect),
     slow: appliedToModel(slowness),
     after: appliedToModel(distribution),
@@ -76,7 +78,7 @@ const hostedControlPlane = map(
     cluster: text,
     etcd: map({ members: count(), ...instanceFields }),
     api: map({ count: count(), ...instanceFields }),
-    spread: map({ strength, over: text, maxSkew: count() }),
+    spread: map({ strength: placementRuleStrength, over: text, maxSkew: count() }),
     to: list(text),
     objective: positivePercentage,
     precision: positivePercentage,
@@ -98,7 +100,7 @@ const scriptLine = map(
 );
 
 const script = list(
-  refined(withSlowness(scriptLine), (line, _, path, checked) => {
+  refined(withSlowKeyCheck(scriptLine), (line, _, path, checked) => {
     if (line.losesDisks && (line.effect ?? "down") !== "down")
       checked.report(
         [...path, "losesDisks"],
@@ -182,10 +184,10 @@ const service = section(
 const cost = map(
   {
     period: positiveDuration,
-    items: named(
+    items: mapOfNamedEntries(
       map({ amount: scalar(money()), count: number(1e-9, 1e9), optional: flag }, { required: ["amount"] }),
     ),
-    downtime: named(scalar(money("per time"))),
+    downtime: mapOfNamedEntries(scalar(money("per time"))),
   },
   { required: ["period"] },
 );
@@ -208,16 +210,16 @@ export const scenario = section(
       (step) => step >= HOUR,
       "demand always changes hourly; remove it, or set it to 1h",
     ),
-    domains: sections(translated(withSlowness(domain))),
-    crews: translated(named(map({ size: count() }, { required: ["size"] }))),
-    clusters: sections(cluster),
-    hostedControlPlanes: translated(named(hostedControlPlane)),
+    domains: mapOfNamedSections(translated(withSlowKeyCheck(domain))),
+    crews: translated(mapOfNamedEntries(map({ size: count() }, { required: ["size"] }))),
+    clusters: mapOfNamedSections(cluster),
+    hostedControlPlanes: translated(mapOfNamedEntries(hostedControlPlane)),
     commonCauses,
     randomFaults: translated(flag),
     script: translated(script),
-    traces: appliedToModel(named(trace)),
-    quorums: appliedToModel(named(quorum)),
-    services: sections(service),
+    traces: appliedToModel(mapOfNamedEntries(trace)),
+    quorums: appliedToModel(mapOfNamedEntries(quorum)),
+    services: mapOfNamedSections(service),
     cost: appliedToModel(cost),
   },
   { required: ["name", "clusters"] },
@@ -227,4 +229,4 @@ export const scenario = section(
 export type OldScenario = ParsedBy<typeof scenario>;
 export type OldTrace = ParsedBy<typeof trace>;
 /** One parsed entry of the `requires` list of a 0.1.0 service. */
-export type OldTerm = ParsedBy<typeof term>;
+export type OldServiceRequirement = ParsedBy<typeof term>;

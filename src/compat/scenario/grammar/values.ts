@@ -2,9 +2,9 @@
 import type { Distribution } from "../../../kernel/distributions.ts";
 import { InvalidValueError } from "../../../scenario/schema/config-node.ts";
 import { quantity } from "../../../scenario/schema/quantities.ts";
-import { time } from "../../../scenario/schema/time.ts";
+import { durationDistribution } from "../../../scenario/schema/time.ts";
 import * as current from "../../../scenario/schema/type.ts";
-import { timeOf, withoutRepetition } from "../failures.ts";
+import { translateTimeDistribution, withoutDuplicateParameters } from "../failures.ts";
 import { hertzOf, isMap, type OldYamlMap } from "../old.ts";
 import { either, type GrammarRule, list, map, refined, scalar } from "./rules.ts";
 
@@ -111,14 +111,15 @@ const mixture = list(
 
 const family = refined(
   map({ ...FAMILIES, mixture }, { oneOf: [[...families, "mixture"]] }),
-  (_, written, path, checked) => scalar(time)(timeOf(written), path, checked),
+  (_, written, path, checked) =>
+    scalar(durationDistribution)(translateTimeDistribution(written), path, checked),
 );
 
 /** The grammar rule for a probability distribution of durations. The parsed durations are in seconds. */
 export const distribution: GrammarRule<Distribution> = either(
   isMap,
-  (written, path, checked) => family(withoutRepetition(written as OldYamlMap), path, checked),
-  scalar(time),
+  (written, path, checked) => family(withoutDuplicateParameters(written as OldYamlMap), path, checked),
+  scalar(durationDistribution),
 );
 
 export const effect = word("down", "cut-off", "isolate", "partition", "stall", "slow");
@@ -135,7 +136,7 @@ export const slowness = refined(
 /**
  * Extends a grammar rule to require the key `slow` when `effect: slow` is set, and to forbid it otherwise.
  */
-export function withSlowness<T extends { effect?: string; slow?: unknown }>(
+export function withSlowKeyCheck<T extends { effect?: string; slow?: unknown }>(
   rule: GrammarRule<T>,
 ): GrammarRule<T> {
   return refined(rule, (value, _, path, checked) => {

@@ -12,7 +12,12 @@
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { flatten, type Lists, listsBy, ownersOf } from "../../../model/lists.ts";
+import {
+  groupPositionsByKey,
+  listIndexByPosition,
+  type PackedLists,
+  packLists,
+} from "../../../model/lists.ts";
 import type { Context, Mechanism, PartFilter } from "../context.ts";
 import { drawFailureOnDemand } from "../failure-on-demand.ts";
 import type { Failures } from "../failures/failures.ts";
@@ -42,12 +47,12 @@ export class BadChanges implements Mechanism {
    * one particular host. The code calls each listed failure mode a "victim", and identifies it by its index
    * in `victims.items`.
    */
-  private readonly victims: Lists;
+  private readonly victims: PackedLists;
   /**
    * For each component, its failure modes that a defective rollout can trigger. Each is given as an index
    * into `victims.items`.
    */
-  private readonly victimsAt: Lists;
+  private readonly victimsAt: PackedLists;
   /**
    * For each entry of `victims.items` (a failure that a defective rollout can trigger), the index of that
    * rollout defect in `Model.badChanges`.
@@ -82,13 +87,13 @@ export class BadChanges implements Mechanism {
     this.noticeStream = Int32Array.from(badChanges, ({ name }) => engine.stream(`${name}|flaw noticed`));
     this.isBad = arrays.uint8(badChanges.length);
     this.incident = arrays.int32(badChanges.length).fill(NONE);
-    this.victims = flatten(badChanges.map((badChange) => badChange.processes));
+    this.victims = packLists(badChanges.map((badChange) => badChange.processes));
     const { items } = this.victims;
-    this.victimsAt = listsBy(
+    this.victimsAt = groupPositionsByKey(
       parts.count,
       items.map((process) => parts.ownerOf(processes[process])),
     );
-    this.badChangeOf = ownersOf(this.victims);
+    this.badChangeOf = listIndexByPosition(this.victims);
     this.failTimer = timers.block(items.length, (victim) => this.fail(victim));
     this.afterStream = items.map((process) => engine.stream(`${processes[process].name}|after`));
     this.triggerTimer = timers.block(badChanges.length, (badChange) => this.trigger(badChange));

@@ -4,15 +4,15 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
-import type { LostTargets } from "../migration/lost-targets.ts";
+import type { LostTargetPods } from "../migration/lost-targets.ts";
 import type { Migrations } from "../migration/migration.ts";
-import { MAINTENANCE } from "../migration/outcomes.ts";
+import { MAINTENANCE_MIGRATION } from "../migration/outcomes.ts";
 import type { UnschedulableMigrations } from "../migration/unschedulable-migrations.ts";
-import type { GroupRaces } from "../placement/group-races.ts";
+import type { AntiAffinityRaces } from "../placement/group-races.ts";
 import { DEFAULT_PLACEMENT } from "../placement/options.ts";
 import { ANY_HOST, type Placement } from "../placement/placement.ts";
-import type { Preemptions } from "../placement/preemption.ts";
-import type { Restart } from "../recovery/restart.ts";
+import type { VmPreemptionPlanner } from "../placement/preemption.ts";
+import type { RestartCoordinator } from "../recovery/restart.ts";
 import {
   MIGRATION_FAILED,
   NO_AGENT,
@@ -26,11 +26,11 @@ import {
 interface DrainMovesDeps {
   readonly migrations: Migrations;
   readonly placement: Placement;
-  readonly races: GroupRaces;
-  readonly preemptions: Preemptions;
-  readonly lostTargets: LostTargets;
+  readonly races: AntiAffinityRaces;
+  readonly preemptions: VmPreemptionPlanner;
+  readonly lostTargets: LostTargetPods;
   readonly unschedulable: UnschedulableMigrations;
-  readonly restart: Pick<Restart, "preempt">;
+  readonly restart: Pick<RestartCoordinator, "preempt">;
 }
 
 export class DrainMoves {
@@ -63,7 +63,7 @@ export class DrainMoves {
     }
     races.moveBegan(instance);
     unschedulable.end(instance);
-    return migrations.request(instance, target, MAINTENANCE) ? undefined : NO_TARGET;
+    return migrations.request(instance, target, MAINTENANCE_MIGRATION) ? undefined : NO_TARGET;
   }
 
   /**

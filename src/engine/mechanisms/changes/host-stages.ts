@@ -30,7 +30,7 @@ interface HostStagesDeps {
   readonly volumes: Pick<DrainGate, "canSpare" | "areWholeFor">;
 }
 
-export class HostStages implements Mechanism, StageRunner {
+export class HostStageRunner implements Mechanism, StageRunner {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly deps: HostStagesDeps;

@@ -3,7 +3,7 @@
  * without a time limit while admission control cannot spare the host.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { ShortLists } from "../../../kernel/short-lists.ts";
+import { SortedListSet } from "../../../kernel/short-lists.ts";
 import { builtInCauseIndex } from "../../../model/parts.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
@@ -17,7 +17,7 @@ export class MaintenanceRequests implements Mechanism {
   private readonly admission: AdmissionControl;
   private readonly retryTimer: number;
   /** For each cluster, the hosts whose maintenance requests are waiting for admission control. */
-  private readonly waiting: ShortLists;
+  private readonly waiting: SortedListSet;
   /**
    * For each host with a waiting request, the requested duration of the work in seconds, or 0 for the default
    * duration.
@@ -39,7 +39,7 @@ export class MaintenanceRequests implements Mechanism {
     // state.
     const count = clusters.some(({ admission: { policy } }) => policy !== "none") ? hosts.length : 0;
     this.retryTimer = timers.block(clusters.length, (cluster) => this.retry(cluster));
-    this.waiting = new ShortLists(arrays, clusters.length, count);
+    this.waiting = new SortedListSet(arrays, clusters.length, count);
     this.work = arrays.float64(count);
     this.incident = arrays.int32(count);
   }

@@ -9,7 +9,7 @@
 import { sample } from "../../../kernel/distributions.ts";
 import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { ShortLists } from "../../../kernel/short-lists.ts";
+import { SortedListSet } from "../../../kernel/short-lists.ts";
 import type { Change } from "../../../model/changes.ts";
 import { builtInCauseIndex } from "../../../model/parts.ts";
 import { RUNNING, STARTING } from "../../state/phases.ts";
@@ -19,7 +19,7 @@ import type { Instances } from "../instances.ts";
 import type { PlannedDrains } from "../kubernetes/planned-drains.ts";
 import type { Migrations } from "../migration/migration.ts";
 import type { Placement } from "../placement/placement.ts";
-import type { Restart } from "../recovery/restart.ts";
+import type { RestartCoordinator } from "../recovery/restart.ts";
 import type { DrainGate } from "../storage/drain-gate.ts";
 import type { DrainMoves } from "./drain-moves.ts";
 import { firstToMigrate } from "./drain-order.ts";
@@ -32,7 +32,7 @@ interface MaintenanceDeps {
   readonly moves: DrainMoves;
   readonly instances: Pick<Instances, "powerOff">;
   readonly hosts: Pick<Hosts, "takeOut" | "putBack">;
-  readonly restart: Pick<Restart, "evict" | "hostReturned">;
+  readonly restart: Pick<RestartCoordinator, "evict" | "hostReturned">;
   readonly volumes: Pick<DrainGate, "canSpare">;
   readonly drains: PlannedDrains | undefined;
 }
@@ -55,7 +55,7 @@ export class Maintenance implements Mechanism {
   /** For each cluster, the number of hosts that are draining or being worked on. */
   private readonly busy: Int32Array;
   /** For each cluster, the hosts that are draining. */
-  private readonly draining: ShortLists;
+  private readonly draining: SortedListSet;
   /**
    * For each host in maintenance, the index of the planned change (such as a patch rollout) that requested
    * the maintenance, or `NONE`.
@@ -100,7 +100,7 @@ export class Maintenance implements Mechanism {
     this.workTimer = timers.block(hostCount, (host) => this.workDone(host));
     this.stream = Int32Array.from(model.hosts, ({ name }) => engine.stream(`${name}|maintenance`));
     this.busy = arrays.int32(clusterCount);
-    this.draining = new ShortLists(arrays, clusterCount, hostCount);
+    this.draining = new SortedListSet(arrays, clusterCount, hostCount);
     this.stage = arrays.uint8(hostCount);
     this.journal = arrays.journal(hostCount);
     this.change = this.journal.int32();

@@ -6,7 +6,7 @@
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { OperatorError } from "../../../model/changes.ts";
-import { type Lists, listsBy } from "../../../model/lists.ts";
+import { groupPositionsByKey, type PackedLists } from "../../../model/lists.ts";
 import type { Context, Mechanism, PartFilter } from "../context.ts";
 import { drawFailureOnDemand } from "../failure-on-demand.ts";
 import type { Failures } from "../failures/failures.ts";
@@ -17,7 +17,7 @@ export class OperatorErrors implements Mechanism {
   private readonly failures: Failures;
   private readonly isUp: IsUp;
   /** For each component, the operator errors that can occur while a rollout works on it. */
-  private readonly errorsAt: Lists;
+  private readonly errorsAt: PackedLists;
   private readonly timer: number;
   /** For each operator error, the random stream that decides whether it occurs, and after what delay. */
   private readonly stream: Int32Array;
@@ -33,7 +33,7 @@ export class OperatorErrors implements Mechanism {
     this.isUp = isUp;
     const { model, engine, parts } = context;
     const { operatorErrors } = model;
-    this.errorsAt = listsBy(
+    this.errorsAt = groupPositionsByKey(
       parts.count,
       operatorErrors.map((definition) => parts.ownerOf(definition)),
     );

@@ -17,7 +17,7 @@ import type { Failures } from "../failures/failures.ts";
 import type { HiddenFaults } from "../failures/hidden-faults.ts";
 import type { IsUp } from "../is-up.ts";
 import type { PlannedDrains } from "../kubernetes/planned-drains.ts";
-import type { Restart } from "../recovery/restart.ts";
+import type { RestartCoordinator } from "../recovery/restart.ts";
 import { COMPONENT_DOWN } from "./obstacles.ts";
 import { RolloutWaits } from "./rollout-waits.ts";
 import type { StageRunner } from "./rollouts.ts";
@@ -26,12 +26,12 @@ import { peersByStage } from "./stage-peers.ts";
 interface RollingStagesDeps {
   readonly failures: Failures;
   readonly hiddenFaults: HiddenFaults;
-  readonly restart: Restart;
+  readonly restart: RestartCoordinator;
   readonly isUp: IsUp;
   readonly drains: PlannedDrains | undefined;
 }
 
-export class RollingStages implements Mechanism, StageRunner {
+export class InPlaceStageRunner implements Mechanism, StageRunner {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly deps: RollingStagesDeps;

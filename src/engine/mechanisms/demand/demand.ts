@@ -10,7 +10,7 @@ import { NONE } from "../../../kernel/none.ts";
 import { isRebalanced } from "../../../model/clusters.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
-import type { HostClaims } from "../overload/host-claims.ts";
+import type { HostResourceDemand } from "../overload/host-claims.ts";
 import { DemandForecast } from "./forecast.ts";
 import { DEMAND_STEP_SECONDS, STEPS_PER_DAY } from "./profiles.ts";
 
@@ -60,9 +60,9 @@ export class Demand implements Mechanism {
    */
   private readonly wasWoken: Uint8Array;
   private readonly noLoads: Float64Array;
-  private readonly hostClaims: HostClaims;
+  private readonly hostClaims: HostResourceDemand;
 
-  constructor(context: Context, hostClaims: HostClaims) {
+  constructor(context: Context, hostClaims: HostResourceDemand) {
     this.context = context;
     this.hostClaims = hostClaims;
     const { model, engine } = context;

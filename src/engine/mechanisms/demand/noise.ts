@@ -15,7 +15,7 @@ import type { DemandProfile } from "../../../model/instances.ts";
  * The length of the circular noise series, in hours (7.5 years). At this length, the series' autocorrelations
  * match the intended values to about 0.01.
  */
-export const SERIES_HOURS = 1 << 16;
+export const NOISE_SERIES_HOURS = 1 << 16;
 
 /**
  * The resolution of the noise series. Every factor is a multiple of this value, so sums of demand are exact.
@@ -48,14 +48,15 @@ export function noiseSeriesOf({
   const key = `${noise} ${correlation}`;
   const known = CACHE.get(key);
   if (known !== undefined) return known;
-  const factors = noise === 0 ? new Float32Array(SERIES_HOURS).fill(1) : generateFactors(noise, correlation);
+  const factors =
+    noise === 0 ? new Float32Array(NOISE_SERIES_HOURS).fill(1) : generateFactors(noise, correlation);
   const series = { factors, maxFactor: factors.reduce((a, b) => Math.max(a, b)) };
   CACHE.set(key, series);
   return series;
 }
 
 function generateFactors(noise: number, correlation: number): Float32Array {
-  const half = SERIES_HOURS / 2;
+  const half = NOISE_SERIES_HOURS / 2;
   const streams = new Streams(new StateArrays(), ["noise"]);
   streams.reseed("demand", 0);
   const innovations = new Float64Array(half).map(() => streams.uniform(0) - 0.5);
@@ -72,7 +73,7 @@ function generateFactors(noise: number, correlation: number): Float32Array {
     x = -x;
   }
   const scale = noise / Math.sqrt(series.reduce((sum, value) => sum + value * value, 0) / half);
-  const factors = new Float32Array(SERIES_HOURS);
+  const factors = new Float32Array(NOISE_SERIES_HOURS);
   series.forEach((value, hour) => {
     const deviation = NOISE_RESOLUTION * Math.round((scale * value) / NOISE_RESOLUTION);
     factors[hour] = Math.max(0, 1 + deviation);

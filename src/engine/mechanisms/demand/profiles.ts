@@ -11,7 +11,7 @@ import type { InstanceGroup } from "../../../model/instances.ts";
 import { denseIds } from "../../../model/lists.ts";
 import { cosineOfTurns } from "../../../statistics/numerics/elementary.ts";
 import type { Context } from "../context.ts";
-import { NOISE_RESOLUTION, noiseSeriesOf, SERIES_HOURS } from "./noise.ts";
+import { NOISE_RESOLUTION, NOISE_SERIES_HOURS, noiseSeriesOf } from "./noise.ts";
 
 /** The interval between changes of CPU demand, in seconds. */
 export const DEMAND_STEP_SECONDS = 3600;
@@ -20,13 +20,13 @@ export const STEPS_PER_DAY = 24;
 // Local copies of exported or imported constants, which the JIT compiler does not treat as constant and would
 // reload in every loop iteration.
 const STEPS = STEPS_PER_DAY;
-const MASK = SERIES_HOURS - 1;
+const MASK = NOISE_SERIES_HOURS - 1;
 
 /**
  * The number of elements that one series takes in the array `noise`. The series' first day is repeated at its
  * end, so that any 24 hours can be read as one contiguous slice.
  */
-const PADDED_LENGTH = SERIES_HOURS + STEPS;
+const PADDED_LENGTH = NOISE_SERIES_HOURS + STEPS;
 /**
  * Hot loops compute array indices as `(a + b) & INDEX_MASK`. The mask never changes a valid index, but it
  * lets the JIT compiler omit the overflow check on the addition.
@@ -82,7 +82,7 @@ export class DemandProfiles {
     this.noise = new Float32Array(distinct.length * PADDED_LENGTH);
     distinct.forEach(({ factors }, index) => {
       this.noise.set(factors, index * PADDED_LENGTH);
-      this.noise.set(factors.subarray(0, STEPS), index * PADDED_LENGTH + SERIES_HOURS);
+      this.noise.set(factors.subarray(0, STEPS), index * PADDED_LENGTH + NOISE_SERIES_HOURS);
     });
     const days = groups.map(baseDay);
     this.seriesStart = Int32Array.from(seriesByProfile, (series) => distinct.indexOf(series) * PADDED_LENGTH);
@@ -108,7 +108,7 @@ export class DemandProfiles {
   start(): void {
     const { streams } = this.context.engine;
     this.stream.forEach((stream, instance) => {
-      if (stream !== NONE) this.offset[instance] = Math.floor(SERIES_HOURS * streams.uniform(stream));
+      if (stream !== NONE) this.offset[instance] = Math.floor(NOISE_SERIES_HOURS * streams.uniform(stream));
     });
   }
 

@@ -11,11 +11,11 @@ import { DataHolders } from "./holders.ts";
 import { LaggingVolumes } from "./lagging-volumes.ts";
 import { LostWritesAnnouncer } from "./losses.ts";
 import { PrimaryRole, type RoleDependencies } from "./role.ts";
-import { ROLE_TIMERS } from "./role-timers.ts";
-import { SharedDisks } from "./shared-disks.ts";
+import { TIMERS_PER_ROLE } from "./role-timers.ts";
+import { SharedStorageLoss } from "./shared-disks.ts";
 
-export class DataServices implements Mechanism {
-  readonly sharedDisks: SharedDisks;
+export class ServiceDataRoles implements Mechanism {
+  readonly sharedDisks: SharedStorageLoss;
   private readonly context: Context;
   private readonly holders: DataHolders;
   private readonly losses: LostWritesAnnouncer;
@@ -31,15 +31,15 @@ export class DataServices implements Mechanism {
     this.context = context;
     const { model, engine, parts } = context;
     const { data = [] } = model;
-    this.sharedDisks = new SharedDisks(context);
+    this.sharedDisks = new SharedStorageLoss(context);
     this.volumes = new LaggingVolumes(context, volumes);
     this.holders = new DataHolders(context, deps.isUp);
     this.losses = new LostWritesAnnouncer(context, (...loss) => this.forwardLoss(...loss));
-    const first = engine.timers.block(data.length * ROLE_TIMERS, (at) =>
-      this.roles[Math.floor(at / ROLE_TIMERS)].expired(at % ROLE_TIMERS),
+    const first = engine.timers.block(data.length * TIMERS_PER_ROLE, (at) =>
+      this.roles[Math.floor(at / TIMERS_PER_ROLE)].expired(at % TIMERS_PER_ROLE),
     );
     const all = { ...deps, holders: this.holders, losses: this.losses };
-    this.roles = data.map((each, i) => new PrimaryRole(context, all, each, first + i * ROLE_TIMERS));
+    this.roles = data.map((each, i) => new PrimaryRole(context, all, each, first + i * TIMERS_PER_ROLE));
     this.timer = engine.timers.block(data.length, (role) => this.update(role));
     const rolesOf: number[][] = Array.from({ length: parts.count }, () => []);
     const backups = model.domains.flatMap(({ level }, domain) =>

@@ -9,7 +9,7 @@ import type { Engine } from "../../../kernel/engine.ts";
 import type { Replication } from "../../../model/service-data.ts";
 
 /** The name and the replication mode of one copy of some data. */
-export interface CopySpec {
+export interface DataCopySpec {
   /** A name that is unique in the model, from which the copy's random numbers are derived. */
   readonly name: string;
   readonly replication: Replication;
@@ -20,7 +20,7 @@ const STOPPED = Infinity;
 
 export class RecoveryPoints {
   private readonly engine: Engine;
-  private readonly specs: readonly CopySpec[];
+  private readonly specs: readonly DataCopySpec[];
   private readonly streams: Int32Array;
   /** For each copy, the time at which its stream started, in seconds. */
   private readonly since: Float64Array;
@@ -37,7 +37,7 @@ export class RecoveryPoints {
    */
   private readonly phase: Float64Array;
 
-  constructor(engine: Engine, specs: readonly CopySpec[]) {
+  constructor(engine: Engine, specs: readonly DataCopySpec[]) {
     this.engine = engine;
     this.specs = specs;
     this.streams = Int32Array.from(specs, ({ name }) => engine.stream(`${name}|replication`));

@@ -22,14 +22,14 @@ export const ISOLATION_TIMER = 6;
 /** Fires when a primary that had stopped itself can serve again. */
 export const RESTART_TIMER = 7;
 /** The number of timers that each primary role has. */
-export const ROLE_TIMERS = 8;
+export const TIMERS_PER_ROLE = 8;
 
 export class RoleTimers {
   private readonly engine: Engine;
   private readonly first: number;
   private readonly stream: number;
 
-  /** Wraps the `ROLE_TIMERS` timers from `first` onward, which belong to the service named `service`. */
+  /** Wraps the `TIMERS_PER_ROLE` timers from `first` onward, which belong to the service named `service`. */
   constructor(engine: Engine, first: number, service: string) {
     this.engine = engine;
     this.first = first;

@@ -9,8 +9,8 @@ import { NONE } from "../../../kernel/none.ts";
 import {
   LOSSY_RECOVERIES,
   type LossyRecovery,
-  ROLE_WAITS,
-  type RoleWait,
+  PRIMARY_WAIT_REASONS,
+  type PrimaryWaitReason,
   type ServiceData,
 } from "../../../model/service-data.ts";
 import type { Context } from "../context.ts";
@@ -343,7 +343,7 @@ export class PrimaryRole {
   private restore(): void {
     const { copies, integers } = this;
     const { services, losses } = this.deps;
-    if (ROLE_WAITS[integers[WAIT]] !== "restore") {
+    if (PRIMARY_WAIT_REASONS[integers[WAIT]] !== "restore") {
       const isNew = integers[WAIT] === NONE;
       integers[STAGE] = BLOCKED;
       this.cancelStep();
@@ -396,7 +396,7 @@ export class PrimaryRole {
   }
 
   /** Begins the step `stage`, which ends `duration` after the time `from`. */
-  private begin(stage: number, wait: RoleWait, duration: Distribution, from = this.now): void {
+  private begin(stage: number, wait: PrimaryWaitReason, duration: Distribution, from = this.now): void {
     this.integers[STAGE] = stage;
     this.wait(wait);
     this.timers.start(ROLE_STEP_TIMER, duration, from);
@@ -457,9 +457,9 @@ export class PrimaryRole {
     this.announceOwnLoss();
   }
 
-  private wait(wait: RoleWait): void {
-    if (ROLE_WAITS[this.integers[WAIT]] === wait) return;
-    this.integers[WAIT] = ROLE_WAITS.indexOf(wait);
+  private wait(wait: PrimaryWaitReason): void {
+    if (PRIMARY_WAIT_REASONS[this.integers[WAIT]] === wait) return;
+    this.integers[WAIT] = PRIMARY_WAIT_REASONS.indexOf(wait);
     this.context.events.roleWaiting(this.data.service, wait, this.copies.members[this.holder]);
   }
 

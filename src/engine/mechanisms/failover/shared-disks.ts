@@ -7,7 +7,7 @@ import { NONE } from "../../../kernel/none.ts";
 import { outermostFirst } from "../../../model/structure/nesting.ts";
 import type { Context } from "../context.ts";
 
-export class SharedDisks {
+export class SharedStorageLoss {
   private readonly context: Context;
   /** For each cluster, the arrays that its hosts need. */
   private readonly arraysOf: readonly (readonly number[])[];

@@ -3,7 +3,7 @@
  * standby that can take over. `holder` is always the member that holds the primary role, or held it last.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { RoleWait, ServiceData } from "../../../model/service-data.ts";
+import type { PrimaryWaitReason, ServiceData } from "../../../model/service-data.ts";
 import type { Context } from "../context.ts";
 import type { DataCopies } from "./copies.ts";
 import { type RoleTimers, STANDBY_REFILL_TIMER } from "./role-timers.ts";
@@ -131,7 +131,7 @@ export class Standbys {
   }
 
   /** Returns what prevents every standby from being promoted, if anything does. */
-  obstacle(holder: number): RoleWait | undefined {
+  obstacle(holder: number): PrimaryWaitReason | undefined {
     if (this.candidate(holder) !== NONE) return undefined;
     const { copies } = this;
     const isAnyReady = copies.members.some((_, member) => copies.isUp(member) && copies.hasData(member));

@@ -3,7 +3,12 @@
  * off.
  */
 import { coldStartMachines } from "../../../model/cold-starts.ts";
-import { flatten, type Lists, listsBy, ownersOf } from "../../../model/lists.ts";
+import {
+  groupPositionsByKey,
+  listIndexByPosition,
+  type PackedLists,
+  packLists,
+} from "../../../model/lists.ts";
 import { HOST_UP, RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Failures } from "./failures.ts";
@@ -16,9 +21,9 @@ export class ColdStarts implements Mechanism {
    * For each service that can fail to start, the component indices of the hosts and instances that it runs
    * on.
    */
-  private readonly machines: Lists;
+  private readonly machines: PackedLists;
   /** For each host or instance, the indexes at which it appears in `machines.items`. */
-  private readonly positions: Lists;
+  private readonly positions: PackedLists;
   private readonly serviceAt: Int32Array;
   private readonly isCold: Uint8Array;
 
@@ -30,9 +35,9 @@ export class ColdStarts implements Mechanism {
     for (const { owner, subject, atStart } of model.processes)
       if (owner === "service" && atStart)
         machines[subject] = coldStartMachines(model, subject).map((part) => parts.of(part));
-    this.machines = flatten(machines);
-    this.positions = listsBy(parts.firstDomain, this.machines.items);
-    this.serviceAt = ownersOf(this.machines);
+    this.machines = packLists(machines);
+    this.positions = groupPositionsByKey(parts.firstDomain, this.machines.items);
+    this.serviceAt = listIndexByPosition(this.machines);
     this.isCold = engine.arrays.uint8(model.services.length);
   }
 

@@ -14,12 +14,17 @@ import { sample } from "../../../kernel/distributions.ts";
 import { hazard } from "../../../kernel/hazard.ts";
 import { NONE } from "../../../kernel/none.ts";
 import {
+  type CascadeTrigger,
   type CommonCause,
   isOnDemand,
   type JointFailure,
-  type Trigger,
 } from "../../../model/common-causes.ts";
-import { flatten, type Lists, listsBy, ownersOf } from "../../../model/lists.ts";
+import {
+  groupPositionsByKey,
+  listIndexByPosition,
+  type PackedLists,
+  packLists,
+} from "../../../model/lists.ts";
 import { HOST_UP } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import { drawFailureOnDemand } from "../failure-on-demand.ts";
@@ -73,7 +78,7 @@ export class CommonCauses implements Mechanism {
   private readonly triggerCause: Int32Array;
   /** For each trigger of a cascading failure, 1 while the triggering component is down. */
   private readonly isDown: Uint8Array;
-  private readonly triggersOf: Lists;
+  private readonly triggersOf: PackedLists;
   /**
    * For each component, the time at which it last went down, in seconds. Empty if the model has no cascading
    * failures.
@@ -120,18 +125,18 @@ export class CommonCauses implements Mechanism {
     this.drawn = scratch();
     this.sorted = scratch();
 
-    const delayed = flatten(causes.map(({ processes, spread }) => (spread === undefined ? [] : processes)));
+    const delayed = packLists(causes.map(({ processes, spread }) => (spread === undefined ? [] : processes)));
     this.firstHit = delayed.start;
-    this.hitCause = ownersOf(delayed);
+    this.hitCause = listIndexByPosition(delayed);
     this.hitTimer = timers.block(delayed.items.length, (hit) => this.applyDelayedHit(hit));
     this.hitTime = arrays.float64(delayed.items.length);
 
-    const triggers = flatten(
+    const triggers = packLists(
       causes.map(
         ({ trigger }) => trigger?.subjects.map((index) => parts.of({ kind: trigger.owner, index })) ?? [],
       ),
     );
-    this.triggerCause = ownersOf(triggers);
+    this.triggerCause = listIndexByPosition(triggers);
     this.triggerTimer = timers.block(triggers.items.length, (trigger) =>
       this.fire(this.triggerCause[trigger]),
     );
@@ -140,7 +145,7 @@ export class CommonCauses implements Mechanism {
     this.firedAt = arrays.float64(causes.length);
     this.firedIn = arrays.int32(causes.length);
     this.wentDownAt = arrays.float64(triggers.items.length > 0 ? parts.count : 0).fill(NONE);
-    this.triggersOf = listsBy(parts.count, triggers.items);
+    this.triggersOf = groupPositionsByKey(parts.count, triggers.items);
   }
 
   start(): void {
@@ -337,7 +342,7 @@ export class CommonCauses implements Mechanism {
    *   this cascade. A power surge, for example, can both shut down a host and damage it. The exception keeps
    *   those components from failing each other in a loop.
    */
-  private isInReach(process: number, cause: number, trigger: Trigger): boolean {
+  private isInReach(process: number, cause: number, trigger: CascadeTrigger): boolean {
     const { model, state, parts } = this.context;
     const { owner, subject } = model.processes[process];
     const part = parts.ownerOf(model.processes[process]);

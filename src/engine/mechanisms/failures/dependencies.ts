@@ -17,14 +17,14 @@ import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Requirement } from "../../../model/domains.ts";
 import { EFFECTS, type Effect, type Slowness } from "../../../model/effects.ts";
-import { flatten, type Lists } from "../../../model/lists.ts";
+import { type PackedLists, packLists } from "../../../model/lists.ts";
 import type { Dependent } from "../../../model/structure/dependents.ts";
 import type { Context, Mechanism } from "../context.ts";
 import { RideThroughReserves } from "./reserves.ts";
 import { Slowdowns } from "./slowdowns.ts";
 
 /** Propagates the failures of failure domains to the hosts and domains that depend on them. */
-export class Dependencies implements Mechanism {
+export class DomainDependencies implements Mechanism {
   readonly hasUnfinishedWork: Mechanism["hasUnfinishedWork"];
   private readonly context: Context;
   /**
@@ -47,7 +47,7 @@ export class Dependencies implements Mechanism {
    * For each failure domain, the requirements that name it, such as a host's need for one of two power feeds.
    * Each is given as an index into `need`, `up` and the other per-requirement arrays.
    */
-  private readonly requirementsOn: Lists;
+  private readonly requirementsOn: PackedLists;
   /** For each requirement, such as "1 of these 2 power feeds", the number of its domains that are up. */
   private readonly up: Int32Array;
   /**
@@ -70,7 +70,7 @@ export class Dependencies implements Mechanism {
   /** For each requirement, the batteries that bridge an outage of its supply, as failure domain indexes. */
   private readonly batteries: readonly (readonly number[] | undefined)[];
   /** For each failure domain that is a battery, the requirements whose outages it bridges. */
-  private readonly backedUpBy: Lists;
+  private readonly backedUpBy: PackedLists;
   /**
    * For each failure domain, the number of its own unrepaired failures. Failures of the domains that it
    * depends on do not count.
@@ -147,9 +147,9 @@ export class Dependencies implements Mechanism {
       this.up[requirement] = domains.length;
       for (const domain of domains) requirementsOn[domain].push(requirement);
     });
-    this.requirementsOn = flatten(requirementsOn);
+    this.requirementsOn = packLists(requirementsOn);
     this.batteries = requirements.map(({ batteries }) => batteries);
-    this.backedUpBy = flatten(backedUpBy);
+    this.backedUpBy = packLists(backedUpBy);
     this.faults = engine.arrays.int32(model.domains.length);
     this.reasons = engine.arrays.int32(model.domains.length);
     this.isStarting = engine.arrays.uint8(model.domains.length);

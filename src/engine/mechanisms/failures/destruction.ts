@@ -1,21 +1,21 @@
 /**
  * Destructive failures of a failure domain, such as a fire, which destroy the disks of each host at the
- * moment the host goes down. `Dependencies` decides which hosts go down, so redundancy and batteries protect
+ * moment the host goes down. `DomainDependencies` decides which hosts go down, so redundancy and batteries protect
  * a host as in any other failure. The arrays that go down are destroyed too.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { hasSiteLinksOrVoters } from "../../../model/sites.ts";
 import { type Dependent, dependentsOf, passesEffect } from "../../../model/structure/dependents.ts";
 import type { Context, Mechanism } from "../context.ts";
-import type { Dependencies } from "./dependencies.ts";
+import type { DomainDependencies } from "./dependencies.ts";
 
 /**
  * Destroys the disks of the hosts and arrays that a destructive domain failure, such as a fire, takes down.
  */
-export class Destruction implements Mechanism {
+export class DestructiveFailures implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
-  private readonly dependencies: Dependencies;
+  private readonly dependencies: DomainDependencies;
   /**
    * The failure modes of failure domains that can destroy the disks of hosts, as indices into
    * `Model.processes`.
@@ -45,7 +45,7 @@ export class Destruction implements Mechanism {
   private readonly arrayStreams: ReadonlyMap<number, number>;
   private readonly arrayReachedIn: Int32Array;
 
-  constructor(context: Context, dependencies: Dependencies) {
+  constructor(context: Context, dependencies: DomainDependencies) {
     this.context = context;
     this.dependencies = dependencies;
     const { model, engine } = context;

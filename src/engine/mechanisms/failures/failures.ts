@@ -17,9 +17,9 @@
 import { type Distribution, sample, sampleFromAge } from "../../../kernel/distributions.ts";
 import { hazard } from "../../../kernel/hazard.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Times } from "../../../kernel/times.ts";
+import type { JournaledTimes } from "../../../kernel/times.ts";
 import { type FailureProcess, isNoticedLate } from "../../../model/failures.ts";
-import { type Lists, listsBy } from "../../../model/lists.ts";
+import { groupPositionsByKey, type PackedLists } from "../../../model/lists.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism, PartFilter } from "../context.ts";
 import { drawFailureOnDemand } from "../failure-on-demand.ts";
@@ -49,7 +49,7 @@ export class Failures implements Mechanism {
   /** For each failure process (one failure mode of one component), the index of that component. */
   private readonly owner: Int32Array;
   private readonly cause: Int32Array;
-  private readonly ofPart: Lists;
+  private readonly ofPart: PackedLists;
   private readonly isOfHost: Uint8Array;
   private readonly lifetimeStream: Int32Array;
   private readonly diskStream: Int32Array;
@@ -58,7 +58,7 @@ export class Failures implements Mechanism {
    * For each component, its failure modes that can occur when its power returns, as indexes into
    * `model.processes`.
    */
-  private readonly atStart: Lists;
+  private readonly atStart: PackedLists;
   private readonly startStream: Int32Array;
   private readonly failed: Uint8Array;
   /** For each failure process, 1 between an advance warning and the failure that the warning announces. */
@@ -69,12 +69,12 @@ export class Failures implements Mechanism {
    * For each failure process, the time in seconds at which its current failure ends, if that failure was
    * given a fixed duration.
    */
-  private readonly fixedEnd: Times;
+  private readonly fixedEnd: JournaledTimes;
   /**
    * For each failure process, the time in seconds at which its current lifetime began, or NaN while its clock
    * is stopped.
    */
-  private readonly lifetimeStart: Times;
+  private readonly lifetimeStart: JournaledTimes;
 
   constructor(context: Context, responders: Responders) {
     this.context = context;
@@ -92,7 +92,7 @@ export class Failures implements Mechanism {
     this.subject = Int32Array.from(model.processes, ({ subject }) => subject);
     this.owner = Int32Array.from(model.processes, (process) => context.parts.ownerOf(process));
     this.cause = Int32Array.from(model.processes, ({ cause }) => cause);
-    this.ofPart = listsBy(context.parts.count, this.owner);
+    this.ofPart = groupPositionsByKey(context.parts.count, this.owner);
     this.isOfHost = Uint8Array.from(model.processes, ({ owner }) => (owner === "host" ? 1 : 0));
     const streams = (purpose: string, isUsed: (process: FailureProcess) => boolean) =>
       Int32Array.from(model.processes, (process) =>
@@ -101,7 +101,7 @@ export class Failures implements Mechanism {
     this.lifetimeStream = streams("lifetime", () => true);
     this.diskStream = streams("disk", ({ diskLoss }) => diskLoss > 0);
     this.warningStream = streams("warning", ({ warning }) => warning !== undefined);
-    this.atStart = listsBy(
+    this.atStart = groupPositionsByKey(
       context.parts.count,
       model.processes.map(({ atStart }, process) => (atStart === undefined ? NONE : this.owner[process])),
     );

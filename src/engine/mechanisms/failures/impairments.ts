@@ -9,7 +9,7 @@ import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Impairment, ImpairmentPath } from "../../../model/script.ts";
 import type { Context, Mechanism } from "../context.ts";
-import type { Dependencies } from "./dependencies.ts";
+import type { DomainDependencies } from "./dependencies.ts";
 import type { Failures } from "./failures.ts";
 
 /**
@@ -45,7 +45,7 @@ export class Impairments implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly failures: Failures;
-  private readonly dependencies: Dependencies;
+  private readonly dependencies: DomainDependencies;
   /**
    * The state of each impairment (a scripted fault that degrades a domain without taking it down, such as a
    * slow switch), keyed by the index of its event in the script.
@@ -57,7 +57,7 @@ export class Impairments implements Mechanism {
   private isUpdating = false;
   private isStale = false;
 
-  constructor(context: Context, failures: Failures, dependencies: Dependencies) {
+  constructor(context: Context, failures: Failures, dependencies: DomainDependencies) {
     this.context = context;
     this.failures = failures;
     this.dependencies = dependencies;

@@ -5,12 +5,12 @@
  * particular change. Stopping a crashed guest also clears its crash.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { type Lists, listsBy } from "../../../model/lists.ts";
+import { groupPositionsByKey, type PackedLists } from "../../../model/lists.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Failures } from "./failures.ts";
 
 /** Resets the time to failure of aging software when its component is restarted, migrated or updated. */
-export class Renewal implements Mechanism {
+export class SoftwareRejuvenation implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly failures: Failures;
@@ -19,13 +19,13 @@ export class Renewal implements Mechanism {
    * `model.processes`). Stopping a guest clears its crash. A restart, migration or rollout can also undo
    * software aging, such as a memory leak.
    */
-  private readonly processesOf: Lists;
+  private readonly processesOf: PackedLists;
   /**
    * For each planned change, such as an upgrade, the failure modes that become as good as new when the whole
    * rollout ends (indices into `model.processes`). It omits the modes of components that the rollout itself
    * updates, such as the upgraded hosts, because `renew` resets those as each component is updated.
    */
-  private readonly renewedByRollout: Lists;
+  private readonly renewedByRollout: PackedLists;
 
   constructor(context: Context, failures: Failures) {
     this.context = context;
@@ -36,7 +36,7 @@ export class Renewal implements Mechanism {
         ? parts.ownerOf(process)
         : NONE,
     );
-    this.processesOf = listsBy(parts.count, owners);
+    this.processesOf = groupPositionsByKey(parts.count, owners);
     const workedOn = model.changes.map(
       ({ stages }) =>
         new Set(stages.flatMap(({ kind, subjects }) => subjects.map((index) => parts.of({ kind, index })))),
@@ -44,7 +44,7 @@ export class Renewal implements Mechanism {
     const changes = model.processes.map(({ renewed }, process) =>
       typeof renewed === "number" && !workedOn[renewed].has(owners[process]) ? renewed : NONE,
     );
-    this.renewedByRollout = listsBy(model.changes.length, changes);
+    this.renewedByRollout = groupPositionsByKey(model.changes.length, changes);
   }
 
   rolloutEnded(change: number): void {

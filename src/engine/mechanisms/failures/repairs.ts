@@ -6,7 +6,7 @@
 
 import { type Distribution, isNever, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Times } from "../../../kernel/times.ts";
+import type { JournaledTimes } from "../../../kernel/times.ts";
 import { isNoticedLate } from "../../../model/failures.ts";
 import type { Context } from "../context.ts";
 import { RepairCrews } from "../responders/repair-crews.ts";
@@ -19,7 +19,7 @@ export class Repairs {
    * For each failure process (one way in which a component can fail), the duration of its next repair in
    * seconds, or NaN to draw it at random.
    */
-  readonly presetDuration: Times;
+  readonly presetDuration: JournaledTimes;
   private readonly context: Context;
   private readonly responders: Responders;
   private readonly crews: RepairCrews;
@@ -52,7 +52,7 @@ export class Repairs {
    * only if some crew relies on monitoring to be alerted, because a failure or recovery of the monitoring can
    * then change when a repair starts.
    */
-  private readonly planned?: { readonly start: Times; readonly duration: Times };
+  private readonly planned?: { readonly start: JournaledTimes; readonly duration: JournaledTimes };
 
   /** Creates the repair mechanism, which calls `repaired` at the end of each repair. */
   constructor(context: Context, responders: Responders, repaired: (process: number) => void) {

@@ -11,7 +11,7 @@ import type { Kubectl } from "../kubernetes/kubectl.ts";
 import type { Failures } from "./failures.ts";
 import type { Impairments } from "./impairments.ts";
 
-export class Script implements Mechanism {
+export class ScriptRunner implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly failures: Failures;

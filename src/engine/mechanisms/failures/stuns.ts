@@ -10,7 +10,7 @@ import { isDefragmentation, isStun } from "../../../model/failures.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Instances } from "../instances.ts";
-import type { Nesting } from "../nesting.ts";
+import type { NestedClusters } from "../nesting.ts";
 import type { QuorumGroups } from "../quorums/groups.ts";
 import type { Failures } from "./failures.ts";
 
@@ -23,7 +23,7 @@ const MICROSECONDS = 1e6;
 interface StunDependencies {
   readonly failures: Failures;
   readonly instances: Instances;
-  readonly nesting: Nesting;
+  readonly nesting: NestedClusters;
   readonly quorums: QuorumGroups;
 }
 

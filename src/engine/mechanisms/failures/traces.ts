@@ -10,7 +10,7 @@ import type { Trace } from "../../../model/traces.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Failures } from "./failures.ts";
 
-export class Traces implements Mechanism {
+export class OutageLogReplay implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly failures: Failures;

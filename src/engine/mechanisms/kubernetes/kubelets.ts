@@ -22,7 +22,7 @@ import {
   replicaOf,
 } from "./pod-table.ts";
 import type { ReplicaStates } from "./replica-states.ts";
-import { StartNeeds } from "./start-needs.ts";
+import { PodStartDependencies } from "./start-needs.ts";
 import type { VolumeAttachments } from "./volume-attachments.ts";
 
 interface KubeletDeps {
@@ -35,7 +35,7 @@ interface KubeletDeps {
 }
 
 export class Kubelets {
-  readonly startNeeds: StartNeeds;
+  readonly startNeeds: PodStartDependencies;
   private readonly context: Context;
   private readonly deps: KubeletDeps;
   private readonly syncTimers: ControllerTimers;
@@ -56,7 +56,7 @@ export class Kubelets {
     );
     this.lacksRoom = engine.arrays.uint8(model.hosts.length);
     const { pods } = deps;
-    this.startNeeds = new StartNeeds(context, pods, deps.responders, (pod) => {
+    this.startNeeds = new PodStartDependencies(context, pods, deps.responders, (pod) => {
       if (pods.status[pod] === POD_BOUND && pods.isTerminating[pod] === 0) this.startIfPossible(pod);
     });
   }

@@ -13,7 +13,7 @@ import { NONE } from "../../../kernel/none.ts";
 import {
   type MachineHealthCheck,
   type ReplacementObstacle,
-  resolvePodAmount,
+  resolveCountOrShare,
 } from "../../../model/kubernetes.ts";
 import { HOST_UP } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
@@ -144,7 +144,7 @@ export class MachineHealth {
     const { model, state, engine, events } = this.context;
     const { maxUnhealthy, drainTimeout } = this.checkOf(node) as MachineHealthCheck;
     const { cluster } = model.hosts[node];
-    const limit = resolvePodAmount(maxUnhealthy, state.totals.joined[cluster], "down");
+    const limit = resolveCountOrShare(maxUnhealthy, state.totals.joined[cluster], "down");
     const areTooMany = this.unhealthy.among(model.clusters[cluster].hosts).length > limit;
     const obstacle = areTooMany ? "health" : this.controlPlanes.obstacleTo(node, this.isBeingReplaced);
     if (obstacle !== undefined) {

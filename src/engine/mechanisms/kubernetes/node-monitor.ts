@@ -8,7 +8,7 @@ import { NodeController } from "./node-controller.ts";
 import { NodeLabels } from "./node-labels.ts";
 
 /** Groups the node controller, the node labels and the control plane timers of all Kubernetes clusters. */
-export class NodeMonitor implements Mechanism {
+export class NodeControlMechanisms implements Mechanism {
   readonly hasUnfinishedWork = false;
   readonly planes: ControlPlanes;
   readonly labels: NodeLabels;

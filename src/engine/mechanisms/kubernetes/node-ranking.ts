@@ -20,7 +20,7 @@ import { fitsInto } from "../../state/capacity-index.ts";
 import type { Context } from "../context.ts";
 import type { NodeController } from "./node-controller.ts";
 import type { NodeLabels } from "./node-labels.ts";
-import { NodeSearch, nodesToScore } from "./node-search.ts";
+import { NodeSearch, numberOfNodesToScore } from "./node-search.ts";
 import { type PodTable, replicaOf } from "./pod-table.ts";
 
 const MAX_SCORE = 100;
@@ -113,7 +113,7 @@ export class NodeRanking {
     const group = state.groupOf(replicaOf(pod));
     const { hosts } = model.clusters[group.cluster];
     const first = hosts[0];
-    const limit = among === undefined ? nodesToScore(hosts.length) : hosts.length;
+    const limit = among === undefined ? numberOfNodesToScore(hosts.length) : hosts.length;
     this.filter(pod, among);
     if (group.workload?.resources !== undefined)
       this.keep((position) => this.pods.lackingResource(pod, first + position) === undefined);

@@ -21,7 +21,7 @@ interface NodeResponderDeps {
   readonly responders: Responders;
 }
 
-export class NodeResponders {
+export class ManualNodeRecovery {
   private readonly context: Context;
   private readonly deps: NodeResponderDeps;
   private readonly arrivalTimers: ControllerTimers;

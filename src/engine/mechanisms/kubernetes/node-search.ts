@@ -10,7 +10,7 @@ const MIN_NODES = 100;
 const MIN_PERCENTAGE = 5;
 
 /** Returns the number of feasible nodes that are scored in a cluster of `nodes` nodes. */
-export function nodesToScore(nodes: number): number {
+export function numberOfNodesToScore(nodes: number): number {
   const percentage = Math.max(MIN_PERCENTAGE, 50 - Math.floor(nodes / 125));
   return Math.min(nodes, Math.max(MIN_NODES, Math.floor((nodes * percentage) / 100)));
 }

@@ -16,7 +16,7 @@ import { MachineHealth } from "./machine-health.ts";
 import type { NodeController } from "./node-controller.ts";
 import type { NodeLabels } from "./node-labels.ts";
 import { NodeRanking } from "./node-ranking.ts";
-import { NodeResponders } from "./node-responders.ts";
+import { ManualNodeRecovery } from "./node-responders.ts";
 import { PlannedDrains } from "./planned-drains.ts";
 import { PodEvictions } from "./pod-evictions.ts";
 import { POD_PENDING, PodTable } from "./pod-table.ts";
@@ -51,7 +51,7 @@ export class PodMechanisms implements Mechanism {
   readonly evictions: PodEvictions;
   readonly drains: Drains;
   readonly plannedDrains: PlannedDrains;
-  readonly nodeResponders: NodeResponders;
+  readonly nodeResponders: ManualNodeRecovery;
   readonly machineHealth: MachineHealth;
   readonly kubectl: Kubectl;
   readonly blocked: BlockedPods;
@@ -86,7 +86,7 @@ export class PodMechanisms implements Mechanism {
     this.evictions = evictions;
     this.drains = drains;
     this.plannedDrains = new PlannedDrains(context, drains);
-    this.nodeResponders = new NodeResponders(context, { ...base, evictions });
+    this.nodeResponders = new ManualNodeRecovery(context, { ...base, evictions });
     this.machineHealth = new MachineHealth(context, { ...base, drains });
     this.kubectl = new Kubectl(context, { ...base, workloads, evictions, updates });
     this.blocked = new BlockedPods(context, base, shared.failures);

@@ -12,7 +12,7 @@ import type { NodeRanking } from "./node-ranking.ts";
 import { type PodTable, replicaOf } from "./pod-table.ts";
 
 /** A node, and the pods that must leave it to make room. */
-export interface Preemption {
+export interface PreemptionCandidate {
   readonly node: number;
   readonly victims: readonly number[];
   /** The criteria by which preemptions are compared, in order of importance. Lower values are better. */
@@ -25,12 +25,12 @@ export function findPreemption(
   pods: PodTable,
   ranking: NodeRanking,
   pod: number,
-): Preemption | undefined {
+): PreemptionCandidate | undefined {
   const { model, state } = context;
   const first = model.clusters[state.clusterOf(replicaOf(pod))].hosts[0];
   const round = ranking.nextRound();
   ranking.filter(pod);
-  let best: Preemption | undefined;
+  let best: PreemptionCandidate | undefined;
   for (let i = 0; i < ranking.count; i++) {
     const found = preemptionOn(context, pods, pod, first + ranking.candidates[i], round);
     if (found !== undefined && (best === undefined || isCheaper(found.cost, best.cost))) best = found;
@@ -49,7 +49,7 @@ function preemptionOn(
   pod: number,
   node: number,
   round: number,
-): Preemption | undefined {
+): PreemptionCandidate | undefined {
   const priorityOf = (other: number): number => pods.workloadOf(replicaOf(other)).priority;
   const { cores, memory, cluster } = model.hosts[node];
   const free = {

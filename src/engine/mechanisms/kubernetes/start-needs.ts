@@ -12,7 +12,7 @@ import type { Context } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
 import { type PodTable, replicaOf } from "./pod-table.ts";
 
-export class StartNeeds {
+export class PodStartDependencies {
   private readonly context: Context;
   private readonly pods: PodTable;
   private readonly responders: Responders;

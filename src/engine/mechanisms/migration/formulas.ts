@@ -19,14 +19,14 @@ export const THROTTLED_DIRTY_RATIO = 0.5;
  * Returns the size, in bytes, of the disks that a migration must copy. Only local and ephemeral disks are
  * copied.
  */
-export function localBytes({ storage, disk }: InstanceGroup): number {
+export function localDiskBytes({ storage, disk }: InstanceGroup): number {
   return storage === "local" || storage === "ephemeral" ? disk : 0;
 }
 
 /**
  * Returns the policy's limit on the rate of a disk copy, in bytes per second, or Infinity if there is none.
  */
-export function diskRate({ diskBandwidth = 0, streamBandwidth }: MigrationPolicy): number {
+export function maxDiskCopyRate({ diskBandwidth = 0, streamBandwidth }: MigrationPolicy): number {
   return Math.min(unlimitedIfZero(diskBandwidth), unlimitedIfZero(streamBandwidth));
 }
 
@@ -35,12 +35,12 @@ export function diskRate({ diskBandwidth = 0, streamBandwidth }: MigrationPolicy
  * It includes local disks and unused memory.
  */
 function countedBytes(group: InstanceGroup, policy: MigrationPolicy): number {
-  const bytes = Math.max(group.memory, policy.timeoutLeastMemory) + localBytes(group);
+  const bytes = Math.max(group.memory, policy.timeoutLeastMemory) + localDiskBytes(group);
   return policy.countsWholeGigabytes ? Math.ceil(bytes / GB) * GIB : bytes;
 }
 
 /** Returns the time from the first byte of a migration until it times out, in seconds. */
-export function timeoutOf(group: InstanceGroup, policy: MigrationPolicy): number {
+export function migrationTimeoutSeconds(group: InstanceGroup, policy: MigrationPolicy): number {
   const counted = countedBytes(group, policy);
   return counted > 0 ? policy.timeoutPerByte * counted : Infinity;
 }
@@ -66,7 +66,7 @@ export function downtimeLimit({ downtimeTarget, downtimeSteps = 0 }: MigrationPo
  * QEMU checks during a round, before the guest has dirtied everything again. The formula is fitted to
  * emulated guests.
  */
-export function leastRemainder(workingSet: number, ratio: number): number {
+export function leastRemainingBytes(workingSet: number, ratio: number): number {
   return (workingSet * ratio) / (1 + ratio);
 }
 
@@ -77,11 +77,11 @@ export function leastRemainder(workingSet: number, ratio: number): number {
  * guest that writes faster.
  */
 export function preCopySecondsAtRate(rate: number, group: InstanceGroup): number {
-  return usedBytes(group) / (rate - Math.min(group.dirtyRate, THROTTLED_DIRTY_RATIO * rate));
+  return usedMemoryBytes(group) / (rate - Math.min(group.dirtyRate, THROTTLED_DIRTY_RATIO * rate));
 }
 
 /** Returns the guest's used memory in bytes, which the first pre-copy round sends. */
-export function usedBytes({ memory, usedMemory = 1 }: InstanceGroup): number {
+export function usedMemoryBytes({ memory, usedMemory = 1 }: InstanceGroup): number {
   return memory * usedMemory;
 }
 
@@ -89,6 +89,6 @@ export function usedBytes({ memory, usedMemory = 1 }: InstanceGroup): number {
  * Returns the most memory, in bytes, that a guest can dirty in one pre-copy round: its working set, capped at
  * its used memory.
  */
-export function writableBytes(group: InstanceGroup): number {
-  return Math.min(group.workingSet, usedBytes(group));
+export function maxDirtyBytes(group: InstanceGroup): number {
+  return Math.min(group.workingSet, usedMemoryBytes(group));
 }

@@ -5,11 +5,11 @@
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { ShortLists } from "../../../kernel/short-lists.ts";
+import { SortedListSet } from "../../../kernel/short-lists.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
 
-export class LostTargets implements Mechanism {
+export class LostTargetPods implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly responders: Responders;
@@ -21,7 +21,7 @@ export class LostTargets implements Mechanism {
    * For each host, the instances that are blocked because the target pod of their failed migration is stuck
    * on it.
    */
-  private readonly blocked: ShortLists;
+  private readonly blocked: SortedListSet;
 
   constructor(context: Context, responders: Responders) {
     this.context = context;
@@ -32,7 +32,7 @@ export class LostTargets implements Mechanism {
     this.timer = engine.timers.block(hosts.length, (host) => this.removePods(host));
     this.streams = Int32Array.from(hosts, ({ name }) => engine.stream(`${name}|pod removal`));
     this.targetOf = engine.arrays.int32(instances.length).fill(NONE);
-    this.blocked = new ShortLists(engine.arrays, hosts.length, instances.length);
+    this.blocked = new SortedListSet(engine.arrays, hosts.length, instances.length);
   }
 
   blocks(instance: number): boolean {

@@ -13,11 +13,11 @@ import { mean, sample } from "../../../kernel/distributions.ts";
 import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { QueueSet } from "../../../kernel/queue-set.ts";
-import { ShortLists } from "../../../kernel/short-lists.ts";
-import type { Times } from "../../../kernel/times.ts";
+import { SortedListSet } from "../../../kernel/short-lists.ts";
+import type { JournaledTimes } from "../../../kernel/times.ts";
 import { HOST_UP, RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
-import type { Links } from "../links.ts";
+import type { HostNetworkLinks } from "../links.ts";
 import { DEFAULT_PLACEMENT } from "../placement/options.ts";
 import type { Placement } from "../placement/placement.ts";
 import {
@@ -28,7 +28,7 @@ import {
   SOURCE_LOST,
   TARGET_LOST,
 } from "./outcomes.ts";
-import { type CopyListener, PreCopy } from "./pre-copy.ts";
+import { type MemoryCopyListener, PreCopy } from "./pre-copy.ts";
 import { Switchovers } from "./switchovers.ts";
 
 const IDLE = 0;
@@ -43,7 +43,7 @@ const FETCHING = 4;
 
 const NO_MEMBERS: readonly number[] = [];
 
-export class Migrations implements Mechanism, CopyListener {
+export class Migrations implements Mechanism, MemoryCopyListener {
   readonly hasUnfinishedWork = false;
   readonly switchovers: Switchovers;
   private readonly context: Context;
@@ -66,13 +66,13 @@ export class Migrations implements Mechanism, CopyListener {
   private readonly target: Int32Array;
   private readonly reason: Uint8Array;
   private readonly incident: Int32Array;
-  private readonly started: Times;
+  private readonly started: JournaledTimes;
 
   /** For each host, the number of active migrations to or from it. `outbound` counts only those from it. */
   private readonly activeOnHost: Int32Array;
   private readonly outbound: Int32Array;
   /** For each host, the post-copy instances that are still fetching memory from it. */
-  private readonly fetching: ShortLists;
+  private readonly fetching: SortedListSet;
   /** For each cluster, the number of migrations that are active or queued. */
   private readonly pending: Int32Array;
   /** For each cluster, the number of migrations that have started and not yet ended. */
@@ -81,7 +81,7 @@ export class Migrations implements Mechanism, CopyListener {
   /** The undo log of the arrays that are indexed by instance. */
   private readonly journal: Journal;
 
-  constructor(context: Context, links: Links, placement: Pick<Placement, "refusal">) {
+  constructor(context: Context, links: HostNetworkLinks, placement: Pick<Placement, "refusal">) {
     this.context = context;
     this.placement = placement;
     const { model, engine } = context;
@@ -109,7 +109,7 @@ export class Migrations implements Mechanism, CopyListener {
     this.started = arrays.times(instances);
     this.activeOnHost = arrays.int32(model.hosts.length);
     this.outbound = arrays.int32(model.hosts.length);
-    this.fetching = new ShortLists(arrays, model.hosts.length, instances);
+    this.fetching = new SortedListSet(arrays, model.hosts.length, instances);
     this.active = arrays.int32(clusters);
     this.pending = arrays.int32(clusters);
     this.queued = new QueueSet(arrays, clusters, instances);

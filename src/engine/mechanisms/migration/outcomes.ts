@@ -9,12 +9,12 @@ export const MIGRATION_REASONS = [
   "overload",
 ] as const;
 export type MigrationReason = 0 | 1 | 2 | 3 | 4 | 5;
-export const REBALANCING = 0;
-export const RULE = 1;
-export const MAINTENANCE = 2;
-export const RETURN = 3;
-export const WARNING = 4;
-export const OVERLOAD = 5;
+export const REBALANCING_MIGRATION = 0;
+export const PLACEMENT_RULE_MIGRATION = 1;
+export const MAINTENANCE_MIGRATION = 2;
+export const RETURN_HOME_MIGRATION = 3;
+export const FAILURE_WARNING_MIGRATION = 4;
+export const OVERLOAD_MIGRATION = 5;
 
 export const MIGRATION_OUTCOMES = [
   "completed",

@@ -15,18 +15,18 @@ import type { Cluster } from "../../../model/clusters.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import type { MigrationPolicy } from "../../../model/policies/migration.ts";
 import type { Context } from "../context.ts";
-import { type Links, unlimitedIfZero } from "../links.ts";
+import { type HostNetworkLinks, unlimitedIfZero } from "../links.ts";
 import {
-  diskRate,
   downtimeLimit,
   downtimeStepSeconds,
-  leastRemainder,
-  localBytes,
+  leastRemainingBytes,
+  localDiskBytes,
+  maxDirtyBytes,
+  maxDiskCopyRate,
+  migrationTimeoutSeconds,
   preCopySecondsAtRate,
   THROTTLED_DIRTY_RATIO,
-  timeoutOf,
-  usedBytes,
-  writableBytes,
+  usedMemoryBytes,
 } from "./formulas.ts";
 import {
   COMPLETED,
@@ -74,7 +74,7 @@ const THROTTLE_MAX = 99;
 const PAGE = 4096;
 
 /** The callbacks through which `PreCopy` reports the progress of memory copies. */
-export interface CopyListener {
+export interface MemoryCopyListener {
   /**
    * Called when a memory copy completes or fails, but not when it is abandoned. `pause` is the guest's pause
    * in seconds.
@@ -86,7 +86,7 @@ export interface CopyListener {
 
 export class PreCopy {
   private readonly context: Context;
-  private readonly listener: CopyListener;
+  private readonly listener: MemoryCopyListener;
   private readonly switchovers: Switchovers;
   private readonly transfers: Transfers;
 
@@ -147,7 +147,12 @@ export class PreCopy {
   /** The undo log of `copyOf`. */
   private readonly instanceJournal: Journal;
 
-  constructor(context: Context, links: Links, switchovers: Switchovers, listener: CopyListener) {
+  constructor(
+    context: Context,
+    links: HostNetworkLinks,
+    switchovers: Switchovers,
+    listener: MemoryCopyListener,
+  ) {
     this.switchovers = switchovers;
     this.context = context;
     this.listener = listener;
@@ -184,21 +189,22 @@ export class PreCopy {
     this.instance[copy] = instance;
     const { now } = this.context.engine.queue;
     const group = this.groupOf(copy);
-    const disk = localBytes(group);
+    const disk = localDiskBytes(group);
     const policy = this.policyOf(copy);
     const { streamBandwidth, timeoutAction } = policy;
     this.stage[copy] = disk > 0 ? MIRRORING : COPYING;
     this.rounds[copy] = 1;
     this.startedAt[copy] = now;
-    this.timeout[copy] = now + timeoutOf(group, policy);
+    this.timeout[copy] = now + migrationTimeoutSeconds(group, policy);
     this.slowed[copy] = 0;
     this.throttle[copy] = 0;
     this.dirtyRounds[copy] = 0;
     // The guest cannot switch over without its disks, so the timeout interrupts the disk copy only if the
     // timeout action is "abort".
     const diskDeadline = timeoutAction === "abort" ? this.timeout[copy] : Infinity;
-    if (disk > 0) this.transfers.begin(copy, source, target, diskRate(policy), disk, diskDeadline);
-    else this.transfers.begin(copy, source, target, streamBandwidth, usedBytes(group), this.timeout[copy]);
+    if (disk > 0) this.transfers.begin(copy, source, target, maxDiskCopyRate(policy), disk, diskDeadline);
+    else
+      this.transfers.begin(copy, source, target, streamBandwidth, usedMemoryBytes(group), this.timeout[copy]);
   }
 
   private disksSent(copy: number): void {
@@ -206,7 +212,7 @@ export class PreCopy {
     this.stage[copy] = COPYING;
     this.timeout[copy] = Math.max(this.timeout[copy], this.context.engine.queue.now);
     this.transfers.limitTo(copy, unlimitedIfZero(this.policyOf(copy).streamBandwidth));
-    this.transfers.send(copy, usedBytes(this.groupOf(copy)), this.timeout[copy]);
+    this.transfers.send(copy, usedMemoryBytes(this.groupOf(copy)), this.timeout[copy]);
   }
 
   /** Stops the memory copy of an instance whose migration has failed, without notifying the listener. */
@@ -263,7 +269,9 @@ export class PreCopy {
     const group = this.context.state.groupOf(instance);
     const { migration } = this.context.model.clusters[group.cluster];
     const rate = this.transfers.rateAlone(source, target, migration.streamBandwidth);
-    return localBytes(group) / Math.min(rate, diskRate(migration)) + preCopySecondsAtRate(rate, group);
+    return (
+      localDiskBytes(group) / Math.min(rate, maxDiskCopyRate(migration)) + preCopySecondsAtRate(rate, group)
+    );
   }
 
   /** Returns a lower bound on `expectedSeconds` for any instance and pair of hosts in `cluster`. */
@@ -355,7 +363,7 @@ export class PreCopy {
   private convergesWithinRound(copy: number, bytes: number): boolean {
     const ratio = this.dirtyRateOf(copy) / this.transfers.rate[copy];
     if (!this.policyOf(copy).checksWithinRounds || ratio <= 1) return false;
-    return leastRemainder(writableBytes(this.groupOf(copy)), ratio) <= bytes;
+    return leastRemainingBytes(maxDirtyBytes(this.groupOf(copy)), ratio) <= bytes;
   }
 
   /**
@@ -470,7 +478,7 @@ export class PreCopy {
    */
   private bytesMissing(copy: number): number {
     const group = this.groupOf(copy);
-    const most = this.roundsOf(this.instance[copy]) === 1 ? usedBytes(group) : writableBytes(group);
+    const most = this.roundsOf(this.instance[copy]) === 1 ? usedMemoryBytes(group) : maxDirtyBytes(group);
     return Math.min(this.bytesOutstanding(copy), most);
   }
 
@@ -484,7 +492,7 @@ export class PreCopy {
 
   /** Returns the bytes that the guest dirties in the first `seconds` of the current round. */
   private dirtied(copy: number, seconds: number): number {
-    const dirtied = Math.min(this.dirtyRateOf(copy) * seconds, writableBytes(this.groupOf(copy)));
+    const dirtied = Math.min(this.dirtyRateOf(copy) * seconds, maxDirtyBytes(this.groupOf(copy)));
     if (this.slowed[copy] === 0) return dirtied;
     return Math.min(dirtied, THROTTLED_DIRTY_RATIO * this.transfers.chunk[copy]);
   }

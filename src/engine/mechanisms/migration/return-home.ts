@@ -9,12 +9,17 @@
  */
 import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { ShortLists } from "../../../kernel/short-lists.ts";
+import { SortedListSet } from "../../../kernel/short-lists.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Placement } from "../placement/placement.ts";
 import type { Migrations } from "./migration.ts";
-import { OVERLOAD, REBALANCING, RETURN, RULE } from "./outcomes.ts";
+import {
+  OVERLOAD_MIGRATION,
+  PLACEMENT_RULE_MIGRATION,
+  REBALANCING_MIGRATION,
+  RETURN_HOME_MIGRATION,
+} from "./outcomes.ts";
 
 export class ReturnHome implements Mechanism {
   readonly hasUnfinishedWork = false;
@@ -28,7 +33,7 @@ export class ReturnHome implements Mechanism {
    * cluster.
    */
   private readonly isAway: Uint8Array;
-  private readonly away: ShortLists;
+  private readonly away: SortedListSet;
   /**
    * For each instance, the incident that displaced it from its home host. The migration back home belongs to
    * the same incident.
@@ -45,7 +50,7 @@ export class ReturnHome implements Mechanism {
     this.journal = engine.arrays.journal(model.instances.length);
     this.home = this.journal.int32().fill(NONE);
     this.isAway = this.journal.uint8();
-    this.away = new ShortLists(engine.arrays, model.clusters.length, model.instances.length);
+    this.away = new SortedListSet(engine.arrays, model.clusters.length, model.instances.length);
     this.incident = this.journal.int32();
   }
 
@@ -77,7 +82,11 @@ export class ReturnHome implements Mechanism {
     if (!this.returnsHome(instance)) return;
     const { state } = this.context;
     const reason = this.migrations.reasonOf(instance);
-    if (reason === REBALANCING || reason === OVERLOAD || reason === RULE) {
+    if (
+      reason === REBALANCING_MIGRATION ||
+      reason === OVERLOAD_MIGRATION ||
+      reason === PLACEMENT_RULE_MIGRATION
+    ) {
       this.journal.changing(instance);
       this.home[instance] = state.hostOf[instance];
     }
@@ -132,7 +141,7 @@ export class ReturnHome implements Mechanism {
       if (!this.migrations.isPossible(instance, home) || !this.placement.fits(instance, home)) continue;
       if (!this.placement.obeysRules(instance, home, "must")) continue;
       engine.queue.incident = this.incident[instance];
-      this.migrations.request(instance, home, RETURN);
+      this.migrations.request(instance, home, RETURN_HOME_MIGRATION);
     }
   }
 }

@@ -6,7 +6,7 @@
 import { mean, sample } from "../../../kernel/distributions.ts";
 import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Times } from "../../../kernel/times.ts";
+import type { JournaledTimes } from "../../../kernel/times.ts";
 import { isNoticeablePause } from "../../../model/effects.ts";
 import type { Context } from "../context.ts";
 
@@ -16,7 +16,7 @@ export class Switchovers {
   /** For each cluster, the random stream of its network gaps, or `NONE` if it has no gaps. */
   private readonly gapStream: Int32Array;
   /** For each instance, the network gap of its current or most recent switchover, in seconds. */
-  private readonly gap: Times;
+  private readonly gap: JournaledTimes;
   /** For each instance, 1 if its current or most recent switchover has made it unavailable. */
   private readonly isCounted: Uint8Array;
   private readonly journal: Journal;

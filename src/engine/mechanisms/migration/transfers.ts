@@ -10,7 +10,7 @@
 import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
-import { type Links, unlimitedIfZero } from "../links.ts";
+import { type HostNetworkLinks, unlimitedIfZero } from "../links.ts";
 
 export class Transfers {
   /**
@@ -36,7 +36,7 @@ export class Transfers {
   readonly rate: Float64Array;
 
   private readonly context: Context;
-  private readonly links: Links;
+  private readonly links: HostNetworkLinks;
   private readonly due: (transfer: number, isSent: boolean) => void;
   private readonly timer: number;
   private readonly source: Int32Array;
@@ -80,7 +80,7 @@ export class Transfers {
    */
   constructor(
     context: Context,
-    links: Links,
+    links: HostNetworkLinks,
     count: number,
     due: (transfer: number, isSent: boolean) => void,
   ) {

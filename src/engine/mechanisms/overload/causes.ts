@@ -8,7 +8,7 @@
 import { NONE } from "../../../kernel/none.ts";
 import { builtInCauseIndex } from "../../../model/parts.ts";
 import type { Context } from "../context.ts";
-import type { HostClaims } from "./host-claims.ts";
+import type { HostResourceDemand } from "./host-claims.ts";
 
 /** The value of `closedBy` for a host that is in service. */
 const IN_SERVICE = -2;
@@ -23,7 +23,7 @@ const CROWDED_RATIO = 1.1;
 
 export class OverloadCauses {
   private readonly context: Context;
-  private readonly claims: HostClaims;
+  private readonly claims: HostResourceDemand;
   /** For each cluster, the fraction of a host's capacity above which that host is crowded. */
   readonly crowdedAbove: Float64Array;
   /**
@@ -47,7 +47,7 @@ export class OverloadCauses {
   /** For each cluster, its ongoing incident with the cause "peak load", or -1. */
   private readonly peakIncident: Int32Array;
 
-  constructor(context: Context, claims: HostClaims) {
+  constructor(context: Context, claims: HostResourceDemand) {
     this.context = context;
     this.claims = claims;
     const { hosts, clusters } = context.model;

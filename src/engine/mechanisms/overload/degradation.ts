@@ -5,10 +5,10 @@
  */
 import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { flatten, type Lists } from "../../../model/lists.ts";
+import { type PackedLists, packLists } from "../../../model/lists.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { IsUp } from "../is-up.ts";
-import type { Nesting } from "../nesting.ts";
+import type { NestedClusters } from "../nesting.ts";
 import type { QuorumGroups } from "../quorums/groups.ts";
 import type { Services } from "../services.ts";
 
@@ -16,7 +16,7 @@ interface DegradationDeps {
   readonly isUp: IsUp;
   readonly services: Services;
   readonly quorums: QuorumGroups;
-  readonly nesting: Nesting;
+  readonly nesting: NestedClusters;
 }
 
 export class Degradation implements Mechanism {
@@ -24,7 +24,7 @@ export class Degradation implements Mechanism {
   private readonly context: Context;
   private readonly deps: DegradationDeps;
   /** For each component, the quorum groups that it is a member of. */
-  private readonly quorumsOf: Lists;
+  private readonly quorumsOf: PackedLists;
   /** The undo log of `own` and `shortage`, which have one row per component. */
   private readonly journal: Journal;
   /**
@@ -49,7 +49,7 @@ export class Degradation implements Mechanism {
     model.quorums.forEach(({ members }, quorum) => {
       for (const member of members) quorumsOf[parts.of(member)].push(quorum);
     });
-    this.quorumsOf = flatten(quorumsOf);
+    this.quorumsOf = packLists(quorumsOf);
     this.journal = engine.arrays.journal(parts.count);
     this.own = this.journal.int32().fill(NONE);
     this.shortage = this.journal.int32().fill(NONE);

@@ -19,7 +19,7 @@ export const CAPACITY_CLAIM_TOLERANCE = 1e-9;
  */
 const DEVIATIONS_MAX = 5;
 
-export class HostClaims {
+export class HostResourceDemand {
   /** For each instance group, the cores that one instance demands at the peak of the day. */
   readonly peakCpu: Float64Array;
   /**

@@ -15,8 +15,8 @@ import type { Instances } from "../instances.ts";
 import { OverloadCauses } from "./causes.ts";
 import type { Degradation } from "./degradation.ts";
 import { ResourceClaims } from "./fair-shares.ts";
-import { CAPACITY_CLAIM_TOLERANCE, type HostClaims } from "./host-claims.ts";
-import { ManualRebalancing, type ReliefDeps } from "./relief.ts";
+import { CAPACITY_CLAIM_TOLERANCE, type HostResourceDemand } from "./host-claims.ts";
+import { ManualRebalancing, type ManualRebalancingDeps } from "./relief.ts";
 import { CPU, encodeShortage, incidentOfShortage, MEMORY } from "./shortage.ts";
 
 /**
@@ -27,8 +27,8 @@ const SUPPLIED = 0;
 const STARVED = 1;
 const UNANNOUNCED = 2;
 
-interface OverloadDeps extends ReliefDeps {
-  readonly hostClaims: HostClaims;
+interface OverloadDeps extends ManualRebalancingDeps {
+  readonly hostClaims: HostResourceDemand;
   readonly demand: Demand;
   readonly instances: Instances;
   readonly degradation: Degradation;

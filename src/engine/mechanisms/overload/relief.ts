@@ -11,20 +11,20 @@ import { builtInCauseIndex } from "../../../model/parts.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Migrations } from "../migration/migration.ts";
-import { OVERLOAD } from "../migration/outcomes.ts";
+import { OVERLOAD_MIGRATION } from "../migration/outcomes.ts";
 import type { Placement } from "../placement/placement.ts";
-import type { Restart } from "../recovery/restart.ts";
+import type { RestartCoordinator } from "../recovery/restart.ts";
 import type { OverloadCauses } from "./causes.ts";
-import { CAPACITY_CLAIM_TOLERANCE, type HostClaims } from "./host-claims.ts";
+import { CAPACITY_CLAIM_TOLERANCE, type HostResourceDemand } from "./host-claims.ts";
 
 /** The time after which operators look at a cluster again if their work is not done, in seconds. */
 const FOLLOW_UP = 600;
 
-export interface ReliefDeps {
-  readonly hostClaims: HostClaims;
+export interface ManualRebalancingDeps {
+  readonly hostClaims: HostResourceDemand;
   readonly migrations: Migrations;
   readonly placement: Placement;
-  readonly restart: Pick<Restart, "recreate">;
+  readonly restart: Pick<RestartCoordinator, "recreate">;
 }
 
 /**
@@ -42,7 +42,7 @@ interface Move {
 
 export class ManualRebalancing {
   private readonly context: Context;
-  private readonly deps: ReliefDeps;
+  private readonly deps: ManualRebalancingDeps;
   private readonly causes: OverloadCauses;
   private readonly onEvenedOut: (cluster: number) => void;
   private readonly timer: number;
@@ -60,7 +60,7 @@ export class ManualRebalancing {
   /** `onEvenedOut` is called when operators find nothing more to move in a cluster. */
   constructor(
     context: Context,
-    deps: ReliefDeps,
+    deps: ManualRebalancingDeps,
     causes: OverloadCauses,
     onEvenedOut: (cluster: number) => void,
   ) {
@@ -145,7 +145,7 @@ export class ManualRebalancing {
       if (work === "none") work = live === undefined ? "restart" : "migrations";
       this.count(move.instance, source, -1);
       this.count(move.instance, move.target, 1);
-      if (live !== undefined) this.deps.migrations.request(move.instance, move.target, OVERLOAD);
+      if (live !== undefined) this.deps.migrations.request(move.instance, move.target, OVERLOAD_MIGRATION);
       else {
         events.instanceStopping(move.instance);
         this.deps.restart.recreate(move.instance, move.target, 0);

@@ -14,7 +14,7 @@ import type { RuleFilter } from "../../state/free-capacity.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import { affinityPeersToMove } from "./affinity-check.ts";
-import { type HostCheck, IS_HARD_RULE } from "./host-check.ts";
+import { type HostEligibilityCheck, IS_HARD_RULE } from "./host-check.ts";
 import type { PlacementOptions } from "./options.ts";
 
 /** The priority of a node that a guest's node affinity does not list. */
@@ -35,11 +35,11 @@ const FAILURES: ReadonlySet<PlacementRefusal> = new Set([
 const IS_KNOWN: RuleFilter = ({ must, isUnknownToHa }) => must && !isUnknownToHa;
 const IS_SOFT: RuleFilter = ({ must }) => !must;
 
-export class FewestGuests {
+export class FewestGuestsScheduler {
   private readonly context: Context;
-  private readonly check: HostCheck;
+  private readonly check: HostEligibilityCheck;
 
-  constructor(context: Context, check: HostCheck) {
+  constructor(context: Context, check: HostEligibilityCheck) {
     this.context = context;
     this.check = check;
   }

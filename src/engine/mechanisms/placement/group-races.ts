@@ -9,14 +9,14 @@
  * it is still the best.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Times } from "../../../kernel/times.ts";
+import type { JournaledTimes } from "../../../kernel/times.ts";
 import { STARTING } from "../../state/phases.ts";
-import { hostsOf } from "../../state/rules.ts";
+import { clusterHostsOfRule } from "../../state/rules.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { PlacementOptions } from "./options.ts";
 import { ANY_HOST, type Placement } from "./placement.ts";
 
-export class GroupRaces implements Mechanism {
+export class AntiAffinityRaces implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly placement: Placement;
@@ -26,9 +26,9 @@ export class GroupRaces implements Mechanism {
    * For each instance, the time in seconds at which the target host of its latest move performs the late
    * anti-affinity check.
    */
-  private readonly checkedAt: Times;
+  private readonly checkedAt: JournaledTimes;
   /** For each instance, the time at which its latest evacuation ends, in seconds. */
-  private readonly evacuatedAt: Times;
+  private readonly evacuatedAt: JournaledTimes;
 
   constructor(context: Context, placement: Placement) {
     this.context = context;
@@ -40,7 +40,7 @@ export class GroupRaces implements Mechanism {
         continue;
       // Only rules that separate by host are Nova server groups. A rule about racks or zones represents
       // servers that are pinned to their zones, and cannot race.
-      const hosts = hostsOf(model, rule);
+      const hosts = clusterHostsOfRule(model, rule);
       if (new Set(hosts.map((host) => placeOfHost[host])).size < hosts.length) continue;
       for (const instance of instances)
         this.groupsOf.set(instance, [...(this.groupsOf.get(instance) ?? []), instances]);

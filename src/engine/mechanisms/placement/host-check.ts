@@ -3,7 +3,7 @@
  * failed placement, uses this one test.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { type HostSize, sizeRefusal } from "../../../model/host-size.ts";
+import { type HostSize, hostSizeRefusal } from "../../../model/host-size.ts";
 import type { Host } from "../../../model/hosts.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import type { PlacementRefusal } from "../../../model/placement-refusals.ts";
@@ -38,7 +38,7 @@ function ordinaryInstances({ model, state }: Context): Uint8Array {
   for (let instance = 0; instance < isOrdinary.length; instance++) {
     const { cluster, cpuClass, minimumHost, localDisk } = state.groupOf(instance);
     const suitsEveryHost =
-      cpuClass <= weakest[cluster].cpuClass && sizeRefusal(weakest[cluster], minimumHost) === undefined;
+      cpuClass <= weakest[cluster].cpuClass && hostSizeRefusal(weakest[cluster], minimumHost) === undefined;
     const claimsMore = localDisk !== undefined || model.clusters[cluster].usedMemoryLimit !== undefined;
     if (suitsEveryHost && !claimsMore && !state.isInAffinityGroup(instance)) isOrdinary[instance] = 1;
   }
@@ -59,7 +59,7 @@ function weakestOf(hosts: readonly Host[]): HostSize & Pick<Host, "cpuClass"> {
   };
 }
 
-export class HostCheck {
+export class HostEligibilityCheck {
   private readonly context: Context;
   private readonly failoverHosts: FailoverHosts;
   /**
@@ -138,7 +138,7 @@ export class HostCheck {
     const group = state.groupOf(instance);
     const { cpuClass, size } = model.hosts[host];
     if (cpuClass < group.cpuClass) return "CPU generation";
-    const refusal = sizeRefusal(size, group.minimumHost) ?? this.capacityRefusal(group, host);
+    const refusal = hostSizeRefusal(size, group.minimumHost) ?? this.capacityRefusal(group, host);
     if (refusal !== undefined) return refusal;
     if (isMigration && this.exceedsUsedMemory(instance, host)) return "memory in use";
     return state.numa === undefined || state.numa.fits(group, host) ? undefined : "NUMA nodes full";

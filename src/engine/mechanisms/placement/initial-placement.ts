@@ -9,7 +9,7 @@ import { outermostFirst } from "../../../model/structure/nesting.ts";
 import { HOST_DOWN, LOST, RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
-import type { NodeMonitor } from "../kubernetes/node-monitor.ts";
+import type { NodeControlMechanisms } from "../kubernetes/node-monitor.ts";
 import type { PodMechanisms } from "../kubernetes/pod-mechanisms.ts";
 import type { AdmissionControl } from "./admission.ts";
 import { DEFAULT_PLACEMENT } from "./options.ts";
@@ -20,7 +20,7 @@ export interface PlacementMechanisms {
   readonly instances: Instances;
   readonly placement: Placement;
   readonly admission: AdmissionControl;
-  readonly monitor?: NodeMonitor;
+  readonly monitor?: NodeControlMechanisms;
   readonly kubernetes?: PodMechanisms;
 }
 

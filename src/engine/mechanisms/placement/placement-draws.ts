@@ -26,7 +26,7 @@ interface SavedPlacement {
   readonly penalty: number;
 }
 
-export class PlacementDraws {
+export class InitialPlacementSampler {
   private readonly context: Context;
   private readonly placers: PlacementMechanisms;
   /** The state before any instance is placed, or undefined if every replication has the same placement. */

@@ -6,7 +6,7 @@
  */
 
 import { NONE } from "../../../kernel/none.ts";
-import { sizeRefusal } from "../../../model/host-size.ts";
+import { hostSizeRefusal } from "../../../model/host-size.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import { PLACEMENT_REFUSALS, type PlacementRefusal } from "../../../model/placement-refusals.ts";
 import { type HostFilter, HostSearch } from "../../state/capacity-index.ts";
@@ -14,8 +14,8 @@ import type { DisjointIndexes, RuleFilter } from "../../state/free-capacity.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import { FailoverHosts } from "./failover-hosts.ts";
-import { FewestGuests } from "./fewest-guests.ts";
-import { HostCheck, IS_HARD_RULE } from "./host-check.ts";
+import { FewestGuestsScheduler } from "./fewest-guests.ts";
+import { HostEligibilityCheck, IS_HARD_RULE } from "./host-check.ts";
 import { DEFAULT_PLACEMENT, type PlacementOptions } from "./options.ts";
 import { Weighers } from "./weighers.ts";
 
@@ -45,9 +45,9 @@ export class Placement implements Mechanism {
    */
   private readonly hasOwnChoice: Uint8Array;
   readonly failoverHosts: FailoverHosts;
-  private readonly check: HostCheck;
+  private readonly check: HostEligibilityCheck;
   private readonly weighers: Weighers;
-  private readonly fewestGuests: FewestGuests;
+  private readonly fewestGuests: FewestGuestsScheduler;
   private readonly search = new HostSearch();
   private readonly accepts: HostFilter = (host) =>
     this.admits(host) && this.check.refusal(this.instance, host, this.options, this.isEnforced) === undefined;
@@ -74,9 +74,9 @@ export class Placement implements Mechanism {
       if (!must) for (const instance of instances) this.hasSoftRule[instance] = 1;
     }
     this.failoverHosts = new FailoverHosts(context);
-    this.check = new HostCheck(context, this.failoverHosts);
+    this.check = new HostEligibilityCheck(context, this.failoverHosts);
     this.weighers = new Weighers(context);
-    this.fewestGuests = new FewestGuests(context, this.check);
+    this.fewestGuests = new FewestGuestsScheduler(context, this.check);
     this.hasOwnChoice = Uint8Array.from(model.instances, (_, instance) =>
       Number(context.state.isInAffinityGroup(instance) || this.fewestGuests.manages(instance)),
     );
@@ -138,7 +138,7 @@ export class Placement implements Mechanism {
     // derives that affinity rule from the size.
     const sizes = others
       .filter((host) => state.isOpen(host) && !controllers.includes(host))
-      .map((host) => sizeRefusal(model.hosts[host].size, state.groupOf(instance).minimumHost));
+      .map((host) => hostSizeRefusal(model.hosts[host].size, state.groupOf(instance).minimumHost));
     if (!sizes.includes(undefined)) for (const reason of sizes) reasons.add(reason);
     return PLACEMENT_REFUSALS.filter((reason) => reasons.has(reason));
   }

@@ -18,7 +18,7 @@ export interface VmPreemption {
   readonly victims: readonly number[];
 }
 
-export class Preemptions {
+export class VmPreemptionPlanner {
   private readonly context: Context;
   private readonly placement: Placement;
   /** For each cluster, the `priority` of its least important VM, or -1 if its platform does not preempt. */

@@ -20,13 +20,13 @@ import { NONE } from "../../../kernel/none.ts";
 import {
   type CapacityIndex,
   type CapacityScorer,
-  EXCLUDED,
+  EXCLUDED_FROM_SEARCH,
   fitsInto,
   type HostFilter,
   HostSearch,
 } from "../../state/capacity-index.ts";
 import type { DisjointIndexes } from "../../state/free-capacity.ts";
-import { hostsOf } from "../../state/rules.ts";
+import { clusterHostsOfRule } from "../../state/rules.ts";
 import type { Context } from "../context.ts";
 
 /**
@@ -96,7 +96,7 @@ export class Weighers {
     weigh: CapacityScorer,
     accepts = this.accepts,
     indexes = this.indexes,
-    least = EXCLUDED,
+    least = EXCLUDED_FROM_SEARCH,
   ): number {
     const { reservedCpu, reservedMemory } = this.context.state.groupOf(this.instance);
     return this.search.best(indexes, reservedCpu, reservedMemory, accepts, weigh, least);
@@ -127,7 +127,7 @@ export class Weighers {
   private hostsWithOthers(position: number): number[] | undefined {
     const { model, state } = this.context;
     const rule = model.rules[state.rules.ofInstance.items[position]];
-    if (rule.places !== hostsOf(model, rule).length) return undefined;
+    if (rule.places !== clusterHostsOfRule(model, rule).length) return undefined;
     return rule.instances.flatMap((member) => [state.hostOf[member], state.targetOf[member]]);
   }
 
@@ -154,7 +154,7 @@ export class Weighers {
       const first = hosts.at(1);
       const least =
         first === undefined
-          ? EXCLUDED
+          ? EXCLUDED_FROM_SEARCH
           : this.capacityWeight(first) + scaled(others, rules.othersAt(position, first), most) - ROUNDING;
       const host = this.find(
         this.byCapacity,

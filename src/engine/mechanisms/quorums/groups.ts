@@ -20,7 +20,7 @@ import { Elections } from "./elections.ts";
 import { CUT_OFF_AND_DOWN, CUT_OFF_AND_UP, QuorumMembers } from "./members.ts";
 import { MissedWrites } from "./missed-writes.ts";
 import { QuorumRebuilds } from "./rebuilds.ts";
-import { Replacements } from "./replacements.ts";
+import { QuorumMemberReplacements } from "./replacements.ts";
 import { MemberStalls } from "./stalls.ts";
 
 export class QuorumGroups implements Mechanism {
@@ -28,7 +28,7 @@ export class QuorumGroups implements Mechanism {
   private readonly context: Context;
   private readonly rebuilds: QuorumRebuilds;
   private readonly elections: Elections;
-  private readonly replacements: Replacements;
+  private readonly replacements: QuorumMemberReplacements;
   private readonly stalls: MemberStalls;
   private readonly clients: QuorumClients;
   private readonly missedWrites: MissedWrites;
@@ -79,7 +79,7 @@ export class QuorumGroups implements Mechanism {
     });
     this.missedWrites = new MissedWrites(context, this.members);
     this.elections = new Elections(context, this.members, (member) => this.canVote(member));
-    this.replacements = new Replacements(context, this.members, responders, {
+    this.replacements = new QuorumMemberReplacements(context, this.members, responders, {
       isLed: (group) => this.leader[group] !== NONE,
       join: (member) => this.join(member),
     });

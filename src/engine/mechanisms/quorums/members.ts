@@ -1,6 +1,6 @@
 /** The members of all quorum groups, and whether each is enrolled, is up and has its disk. */
 import { NONE } from "../../../kernel/none.ts";
-import { flatten, type Lists } from "../../../model/lists.ts";
+import { type PackedLists, packLists } from "../../../model/lists.ts";
 import { majority } from "../../../model/structure/terms.ts";
 import { HOST_UP, RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
@@ -34,7 +34,7 @@ export class QuorumMembers {
   /** For each quorum member, the component index of its host or instance. */
   readonly memberPart: Int32Array;
   /** For each component, its quorum member indices, one for each quorum group that it belongs to. */
-  readonly membersAt: Lists;
+  readonly membersAt: PackedLists;
   /** For each quorum group, the cluster whose responders repair it. */
   readonly clusterOf: Int32Array;
 
@@ -72,7 +72,7 @@ export class QuorumMembers {
     this.memberPart.forEach((part, member) => {
       membersAt[part].push(member);
     });
-    this.membersAt = flatten(membersAt);
+    this.membersAt = packLists(membersAt);
     this.clusterOf = Int32Array.from(quorums, ({ members }) => {
       const machine = members.find(({ kind }) => kind !== "domain");
       if (machine === undefined) return 0;

@@ -11,14 +11,14 @@ import type { Context } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
 import type { QuorumMembers } from "./members.ts";
 
-/** The callbacks through which `Replacements` queries and changes the quorum groups. */
+/** The callbacks through which `QuorumMemberReplacements` queries and changes the quorum groups. */
 export interface ReplacementListener {
   isLed(group: number): boolean;
   /** Called when the replacement of a member is complete. */
   join(member: number): void;
 }
 
-export class Replacements {
+export class QuorumMemberReplacements {
   private readonly context: Context;
   private readonly members: QuorumMembers;
   private readonly responders: Responders;

@@ -13,7 +13,7 @@ import type { Context } from "../context.ts";
 import type { Demand } from "../demand/demand.ts";
 import type { Migrations } from "../migration/migration.ts";
 import type { Placement } from "../placement/placement.ts";
-import type { Evictions } from "./evictions.ts";
+import type { DeschedulerEvictions } from "./evictions.ts";
 import { EXCLUDED_HOST_LOAD, HostLoads } from "./loads.ts";
 
 /**
@@ -56,11 +56,11 @@ export interface BalanceDependencies {
   readonly migrations: Migrations;
   readonly demand: Demand;
   readonly placement: Placement;
-  readonly evictions: Evictions;
+  readonly evictions: DeschedulerEvictions;
 }
 
 /** The host loads and possible moves of one cluster, which all rebalancing strategies share. */
-export class ClusterBalance {
+export class ClusterLoadView {
   readonly state: ClusterState;
   readonly uses: BalanceDependencies;
   readonly cluster: number;

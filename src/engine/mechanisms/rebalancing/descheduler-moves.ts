@@ -10,7 +10,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { DEFAULT_PLACEMENT } from "../placement/options.ts";
-import type { ClusterBalance, MoveFinder } from "./balance.ts";
+import type { ClusterLoadView, MoveFinder } from "./balance.ts";
 
 /** The tolerance for rounding errors in sums of reservations, as a share of a host's capacity. */
 const ROUNDING = 1e-9;
@@ -19,7 +19,7 @@ const ROUNDING = 1e-9;
 const RESOURCES = 3;
 
 export class DeschedulerMoves implements MoveFinder {
-  private readonly balance: ClusterBalance;
+  private readonly balance: ClusterLoadView;
   private readonly isAboveMean: boolean;
 
   // These fields hold the state of the current run, which works on the loads as they were at its start.
@@ -45,7 +45,7 @@ export class DeschedulerMoves implements MoveFinder {
   private readonly isUntainted = (host: number): boolean =>
     host !== this.source && this.balance.loadOf(host) <= this.above + ROUNDING;
 
-  constructor(balance: ClusterBalance) {
+  constructor(balance: ClusterLoadView) {
     this.balance = balance;
     this.isAboveMean = balance.policy.strategy === "above-mean";
     this.sources = new Int32Array(balance.hosts.length);

@@ -8,19 +8,19 @@
  * could beat the best move so far.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { ClusterBalance, MoveFinder } from "./balance.ts";
-import { EXCLUDED_HOST_LOAD, ROUNDING } from "./loads.ts";
+import type { ClusterLoadView, MoveFinder } from "./balance.ts";
+import { EXCLUDED_HOST_LOAD, LOAD_TOLERANCE } from "./loads.ts";
 
 /** The margin by which the standard deviation must exceed the policy's limit, to absorb rounding errors. */
 const TOLERANCE = 1e-9;
 
 export class DeviationMoves implements MoveFinder {
-  private readonly balance: ClusterBalance;
+  private readonly balance: ClusterLoadView;
   private best = 0;
   instance = NONE;
   host = NONE;
 
-  constructor(balance: ClusterBalance) {
+  constructor(balance: ClusterLoadView) {
     this.balance = balance;
   }
 
@@ -57,16 +57,17 @@ export class DeviationMoves implements MoveFinder {
   private tryMove(instance: number, from: number, lowest: number): void {
     const { loads, hosts } = this.balance;
     const demand = this.balance.demandOf(instance);
-    if (loads.leastChangeOfSpread(from, lowest, demand) >= this.best - ROUNDING) return;
+    if (loads.leastChangeOfSpread(from, lowest, demand) >= this.best - LOAD_TOLERANCE) return;
     if (!this.balance.isMovable(instance)) return;
     for (const to of this.balance.targetsFor(instance, EXCLUDED_HOST_LOAD)) {
       if (
         loads.load[to] === EXCLUDED_HOST_LOAD ||
-        loads.leastChangeOfSpread(from, to, demand) >= this.best - ROUNDING
+        loads.leastChangeOfSpread(from, to, demand) >= this.best - LOAD_TOLERANCE
       )
         return;
       const change = loads.changeOfSpread(from, to, demand);
-      if (to === from || change >= this.best - ROUNDING || !this.balance.mayTake(instance, to)) continue;
+      if (to === from || change >= this.best - LOAD_TOLERANCE || !this.balance.mayTake(instance, to))
+        continue;
       this.best = change;
       this.instance = instance;
       this.host = hosts[to];

@@ -8,15 +8,15 @@
 import { NONE } from "../../../kernel/none.ts";
 import { heldMemoryOf } from "../../../model/overload.ts";
 import { RUNNING } from "../../state/phases.ts";
-import type { ClusterBalance, MoveFinder } from "./balance.ts";
+import type { ClusterLoadView, MoveFinder } from "./balance.ts";
 import { toleratedPairGap } from "./imbalance.ts";
-import { ROUNDING } from "./loads.ts";
+import { LOAD_TOLERANCE } from "./loads.ts";
 
 /** The usage above which a host lacks a resource, with a tolerance for rounding errors. */
 const FULL = 1 + 1e-9;
 
 export class DrsContention implements MoveFinder {
-  private readonly balance: ClusterBalance;
+  private readonly balance: ClusterLoadView;
   /**
    * For each instance group, the bytes of memory that one instance occupies. The value is 0 for groups of
    * other clusters, or if this cluster does not model overload.
@@ -36,7 +36,7 @@ export class DrsContention implements MoveFinder {
   instance = NONE;
   host = NONE;
 
-  constructor(balance: ClusterBalance) {
+  constructor(balance: ClusterLoadView) {
     this.balance = balance;
     const { model } = balance.state;
     const isCounted = model.clusters[balance.cluster].overload !== undefined;
@@ -88,7 +88,7 @@ export class DrsContention implements MoveFinder {
     if (hasMemory && loads.load[to] + this.balance.demandOf(instance) / loads.cores[to] <= 1) return false;
     this.memoryUsage[from] = this.memoryUsageAt(from);
     this.memoryUsage[to] = this.memoryUsageAt(to);
-    return this.changeAt(from, instance, -1) + this.changeAt(to, instance, 1) > ROUNDING;
+    return this.changeAt(from, instance, -1) + this.changeAt(to, instance, 1) > LOAD_TOLERANCE;
   }
 
   private isAnyOverloaded(): boolean {
@@ -114,12 +114,12 @@ export class DrsContention implements MoveFinder {
     let best = 0;
     for (let instance = state.firstOn[hosts[from]]; instance !== NONE; instance = state.nextOn[instance]) {
       const relief = this.changeAt(from, instance, -1);
-      if (relief >= best - ROUNDING || !balance.isMovable(instance)) continue;
-      for (let rank = 0; rank < loads.count && relief < best - ROUNDING; rank++) {
+      if (relief >= best - LOAD_TOLERANCE || !balance.isMovable(instance)) continue;
+      for (let rank = 0; rank < loads.count && relief < best - LOAD_TOLERANCE; rank++) {
         const to = order[rank];
         if (loads.load[to] >= cpuLimit && this.memoryUsage[to] >= memoryLimit) continue;
         const change = relief + this.changeAt(to, instance, 1);
-        if (change >= best - ROUNDING || !balance.mayTake(instance, to)) continue;
+        if (change >= best - LOAD_TOLERANCE || !balance.mayTake(instance, to)) continue;
         best = change;
         this.instance = instance;
         this.host = hosts[to];

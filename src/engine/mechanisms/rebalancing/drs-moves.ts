@@ -12,7 +12,7 @@
  * that is skipped as a source.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { ClusterBalance, MoveFinder } from "./balance.ts";
+import type { ClusterLoadView, MoveFinder } from "./balance.ts";
 import { DrsContention } from "./drs-contention.ts";
 import {
   contentionGainOfMove,
@@ -20,10 +20,10 @@ import {
   toleratedDeviation,
   toleratedDistanceFromMean,
 } from "./imbalance.ts";
-import { ROUNDING } from "./loads.ts";
+import { LOAD_TOLERANCE } from "./loads.ts";
 
 export class DrsMoves implements MoveFinder {
-  private readonly balance: ClusterBalance;
+  private readonly balance: ClusterLoadView;
   private readonly contention: DrsContention;
   /**
    * The cost of the cheapest possible migration in the cluster, in cores. A migration's CPU time is averaged
@@ -41,7 +41,7 @@ export class DrsMoves implements MoveFinder {
   instance = NONE;
   host = NONE;
 
-  constructor(balance: ClusterBalance) {
+  constructor(balance: ClusterLoadView) {
     this.balance = balance;
     this.contention = new DrsContention(balance);
     const { uses, policy, cluster, loads } = balance;
@@ -81,7 +81,7 @@ export class DrsMoves implements MoveFinder {
     if (isBalanced && (count <= DRS_FORMULA_MAX_HOSTS || !loads.hasOutlier(distance))) return false;
     const order = loads.order();
     const lowest = load[order[0]];
-    const enough = Math.max(mean + ROUNDING, lowest + this.minGap);
+    const enough = Math.max(mean + LOAD_TOLERANCE, lowest + this.minGap);
     for (let rank = count - 1 - this.exhausted; rank > 0 && load[order[rank]] > enough; rank--) {
       const from = order[rank];
       const ceiling = isBalanced && load[from] <= mean + distance ? mean - distance : Infinity;
@@ -110,12 +110,13 @@ export class DrsMoves implements MoveFinder {
       if (demand === 0) continue;
       const gap = demand * perCore + this.minCost / demand;
       if (gap < least) least = gap;
-      if (gap >= widest || loads.leastChangeOfSpread(from, order[0], demand) >= best - ROUNDING) continue;
+      if (gap >= widest || loads.leastChangeOfSpread(from, order[0], demand) >= best - LOAD_TOLERANCE)
+        continue;
       if (!balance.isMovable(instance)) continue;
       const to = this.targetFor(instance, from, Math.min(ceiling, loads.load[from] - gap));
       if (to === NONE) continue;
       const change = loads.changeOfSpread(from, to, demand);
-      if (change >= best - ROUNDING || !this.isWorthIt(instance, from, to)) continue;
+      if (change >= best - LOAD_TOLERANCE || !this.isWorthIt(instance, from, to)) continue;
       best = change;
       this.instance = instance;
       this.host = hosts[to];

@@ -6,7 +6,7 @@
  * exempt each instance that is about to be evicted again. This also bounds the number of events that a loop
  * adds to a replication.
  */
-import type { Times } from "../../../kernel/times.ts";
+import type { JournaledTimes } from "../../../kernel/times.ts";
 import { isDeschedulerStrategy } from "../../../model/policies/rebalancing.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
@@ -15,11 +15,11 @@ import type { Migrations } from "../migration/migration.ts";
 /** An eviction is part of a loop if the instance was last evicted at most this many seconds before. */
 const LOOP_WINDOW = 3600;
 
-export class Evictions {
+export class DeschedulerEvictions {
   private readonly context: Context;
   private readonly migrations: Migrations;
   /** For each instance, the time of its last eviction in seconds, or Infinity once it is exempt. */
-  private readonly evictedAt: Times;
+  private readonly evictedAt: JournaledTimes;
   /**
    * For each cluster, the time spent in eviction loops, in seconds. Each descheduler run that repeats an
    * eviction adds one interval.

@@ -16,7 +16,7 @@ export const EXCLUDED_HOST_LOAD = Infinity;
  * The tolerance within which loads, or sums of their squares, count as equal, so that ties go to the first
  * candidate regardless of rounding errors.
  */
-export const ROUNDING = 1e-12;
+export const LOAD_TOLERANCE = 1e-12;
 
 /** Up to this many array entries, shifting them with a loop is faster than calling `copyWithin`. */
 const LOOP_SHIFT_MAX = 48;
@@ -78,7 +78,7 @@ export class HostLoads {
 
   get standardDeviation(): number {
     const variance = this.sums[1] / this.count - this.mean * this.mean;
-    return variance > ROUNDING ? Math.sqrt(variance) : 0;
+    return variance > LOAD_TOLERANCE ? Math.sqrt(variance) : 0;
   }
 
   /** Returns whether the load of any participating host differs from the mean by more than `distance`. */
@@ -173,7 +173,7 @@ export class HostLoads {
   relativeDeviationAfter(from: number, to: number, down: number, up: number): number {
     const { count, mean } = this;
     const variance = (this.sums[1] + this.changeBy(from, to, down, up)) / count - mean * mean;
-    return variance > ROUNDING ? Math.sqrt(variance) / (mean + (up - down) / count) : 0;
+    return variance > LOAD_TOLERANCE ? Math.sqrt(variance) / (mean + (up - down) / count) : 0;
   }
 
   /**

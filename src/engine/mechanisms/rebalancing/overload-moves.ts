@@ -6,17 +6,17 @@
  * over the instances of the overloaded hosts.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { ClusterBalance, MoveFinder } from "./balance.ts";
+import type { ClusterLoadView, MoveFinder } from "./balance.ts";
 
 /** The tolerance within which CPU demands or loads count as equal. */
 const TOLERANCE = 1e-9;
 
 export class OverloadMoves implements MoveFinder {
-  private readonly balance: ClusterBalance;
+  private readonly balance: ClusterLoadView;
   instance = NONE;
   host = NONE;
 
-  constructor(balance: ClusterBalance) {
+  constructor(balance: ClusterLoadView) {
     this.balance = balance;
   }
 

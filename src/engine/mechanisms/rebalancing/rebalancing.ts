@@ -16,19 +16,23 @@ import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Demand } from "../demand/demand.ts";
 import type { Migrations } from "../migration/migration.ts";
-import { type MigrationReason, REBALANCING, RULE } from "../migration/outcomes.ts";
+import {
+  type MigrationReason,
+  PLACEMENT_RULE_MIGRATION,
+  REBALANCING_MIGRATION,
+} from "../migration/outcomes.ts";
 import type { Placement } from "../placement/placement.ts";
-import type { Restart } from "../recovery/restart.ts";
-import { ClusterBalance, type MoveFinder } from "./balance.ts";
+import type { RestartCoordinator } from "../recovery/restart.ts";
+import { ClusterLoadView, type MoveFinder } from "./balance.ts";
 import { DeschedulerMoves } from "./descheduler-moves.ts";
 import { DeviationMoves } from "./deviation-moves.ts";
 import { DrsMoves } from "./drs-moves.ts";
-import { Evictions } from "./evictions.ts";
+import { DeschedulerEvictions } from "./evictions.ts";
 import { OverloadMoves } from "./overload-moves.ts";
 import { RelativeDeviationMoves } from "./relative-deviation-moves.ts";
 import { RuleRepair } from "./rule-repair.ts";
 
-const STRATEGIES: Record<RebalancingPolicy["strategy"], new (balance: ClusterBalance) => MoveFinder> = {
+const STRATEGIES: Record<RebalancingPolicy["strategy"], new (balance: ClusterLoadView) => MoveFinder> = {
   drs: DrsMoves,
   deviation: DeviationMoves,
   overload: OverloadMoves,
@@ -38,7 +42,7 @@ const STRATEGIES: Record<RebalancingPolicy["strategy"], new (balance: ClusterBal
 };
 
 interface Controller {
-  readonly balance: ClusterBalance;
+  readonly balance: ClusterLoadView;
   readonly moves: MoveFinder;
 }
 
@@ -50,8 +54,8 @@ export class Rebalancing implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly migrations: Migrations;
-  private readonly restart: Pick<Restart, "evict">;
-  private readonly evictions: Evictions;
+  private readonly restart: Pick<RestartCoordinator, "evict">;
+  private readonly evictions: DeschedulerEvictions;
   private readonly rules: RuleRepair;
   /** The rebalancing controller of each cluster, or undefined for a cluster without rebalancing. */
   private readonly controllers: readonly (Controller | undefined)[];
@@ -69,18 +73,18 @@ export class Rebalancing implements Mechanism {
     migrations: Migrations,
     demand: Demand,
     placement: Placement,
-    restart: Pick<Restart, "evict">,
+    restart: Pick<RestartCoordinator, "evict">,
   ) {
     this.context = context;
     this.migrations = migrations;
     this.restart = restart;
     const { model, engine } = context;
-    const evictions = new Evictions(context, migrations);
+    const evictions = new DeschedulerEvictions(context, migrations);
     this.evictions = evictions;
     this.rules = new RuleRepair(context, placement);
     this.controllers = model.clusters.map((cluster, index) => {
       if (!isRebalanced(cluster)) return undefined;
-      const balance = new ClusterBalance(context, { migrations, demand, placement, evictions }, index);
+      const balance = new ClusterLoadView(context, { migrations, demand, placement, evictions }, index);
       return { balance, moves: new STRATEGIES[cluster.rebalancing.strategy](balance) };
     });
     this.cause = builtInCauseIndex(model, "rebalancing");
@@ -135,7 +139,7 @@ export class Rebalancing implements Mechanism {
     if (wereSatisfied && moves.tolerated !== undefined) balance.restWithin(moves.tolerated());
   }
 
-  private isMemoryOvercommitted({ hosts }: ClusterBalance): boolean {
+  private isMemoryOvercommitted({ hosts }: ClusterLoadView): boolean {
     const { model, state } = this.context;
     return hosts.some((host) => state.allocatedMemory[host] > model.hosts[host].memory);
   }
@@ -172,7 +176,7 @@ export class Rebalancing implements Mechanism {
       for (const instance of instances) {
         if (this.movesLeft <= 0 || !this.rules.isSplit(instances)) break;
         const host = state.phase[instance] === RUNNING ? this.rules.hostJoining(instance) : NONE;
-        if (host !== NONE) this.request(cluster, instance, host, RULE);
+        if (host !== NONE) this.request(cluster, instance, host, PLACEMENT_RULE_MIGRATION);
       }
     return split.length === 0;
   }
@@ -183,19 +187,19 @@ export class Rebalancing implements Mechanism {
       if (this.movesLeft <= 0 || !state.rules.broken.has(rule)) return;
       if (!this.rules.isBroken(rule, instance) || this.migrations.isMigrating(instance)) continue;
       const host = this.rules.hostObeying(rule, instance);
-      if (host >= 0) this.request(cluster, instance, host, RULE);
+      if (host >= 0) this.request(cluster, instance, host, PLACEMENT_RULE_MIGRATION);
       // If the move restarted the instance, it has no host yet. Only the next rebalancing run can tell
       // whether the rule is still violated.
       if (state.phase[instance] !== RUNNING) return;
     }
   }
 
-  private balance(balance: ClusterBalance, moves: MoveFinder): void {
+  private balance(balance: ClusterLoadView, moves: MoveFinder): void {
     moves.begin?.();
     for (let left = this.movesLeft; left > 0; left--) {
       balance.measure();
       if (!moves.find()) return;
-      this.request(balance.cluster, moves.instance, moves.host, REBALANCING);
+      this.request(balance.cluster, moves.instance, moves.host, REBALANCING_MIGRATION);
     }
   }
 

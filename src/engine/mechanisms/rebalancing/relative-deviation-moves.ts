@@ -5,13 +5,13 @@
  * makes the move that lowers it most, provided that the move lowers it by at least the fraction `margin`.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { ClusterBalance, MoveFinder } from "./balance.ts";
+import type { ClusterLoadView, MoveFinder } from "./balance.ts";
 
 /** The tolerance within which imbalances count as equal. */
 const TOLERANCE = 1e-9;
 
 export class RelativeDeviationMoves implements MoveFinder {
-  private readonly balance: ClusterBalance;
+  private readonly balance: ClusterLoadView;
   /** Whether all hosts have the same size, so that the least loaded eligible host is the best target. */
   private readonly isUniform: boolean;
   /** The imbalance that a move must beat to become the best move found so far. */
@@ -19,7 +19,7 @@ export class RelativeDeviationMoves implements MoveFinder {
   instance = NONE;
   host = NONE;
 
-  constructor(balance: ClusterBalance) {
+  constructor(balance: ClusterLoadView) {
     this.balance = balance;
     const { hosts, loads, state } = balance;
     this.isUniform =

@@ -6,7 +6,7 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { Dependent } from "../../../model/structure/dependents.ts";
 import type { Context } from "../context.ts";
-import type { Dependencies } from "../failures/dependencies.ts";
+import type { DomainDependencies } from "../failures/dependencies.ts";
 
 /**
  * The kinds of failure domain, besides locations, whose loss cuts the power. Others, such as cooling or a bad
@@ -16,14 +16,14 @@ const POWER_KINDS: readonly string[] = ["feed", "power-supply", "battery", "gene
 
 export class BmcPower {
   private readonly context: Context;
-  private readonly dependencies: Dependencies;
+  private readonly dependencies: DomainDependencies;
   /**
    * For each host, the failure-domain requirements that supply its power. The array is empty if no cluster
    * fences hosts through their BMC.
    */
   private readonly supplies: readonly (readonly Dependent[])[];
 
-  constructor(context: Context, dependencies: Dependencies) {
+  constructor(context: Context, dependencies: DomainDependencies) {
     this.context = context;
     this.dependencies = dependencies;
     const { hosts, domains, clusters } = context.model;

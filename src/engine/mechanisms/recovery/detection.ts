@@ -24,7 +24,7 @@ import type { Context, Mechanism } from "../context.ts";
 import type { HostHealth } from "./host-health.ts";
 import type { Remediation } from "./remediation.ts";
 import { hasIdleWatchdog } from "./self-fencing.ts";
-import { SharedDelays } from "./shared-delays.ts";
+import { SharedRecoveryDelays } from "./shared-delays.ts";
 
 /**
  * The round number passed to `HostRanks.tieBreak` for elections. A separate round makes the election order
@@ -32,12 +32,12 @@ import { SharedDelays } from "./shared-delays.ts";
  */
 const ELECTION_ROUND = -1;
 
-export class Detection implements Mechanism {
+export class HostFailureDetection implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly health: HostHealth;
   private readonly remediation: Remediation;
-  private readonly sharedDelays: SharedDelays;
+  private readonly sharedDelays: SharedRecoveryDelays;
   private readonly fenceTimer: number;
   private readonly verdictTimer: number;
   private readonly watchTimer: number;
@@ -86,7 +86,7 @@ export class Detection implements Mechanism {
     this.context = context;
     this.health = health;
     this.remediation = remediation;
-    this.sharedDelays = new SharedDelays(context);
+    this.sharedDelays = new SharedRecoveryDelays(context);
     const { model, engine } = context;
     const hosts = model.hosts.length;
     const clusters = model.clusters.length;

@@ -7,17 +7,17 @@
 import { sample } from "../../../kernel/distributions.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
-import type { Restart } from "./restart.ts";
+import type { RestartCoordinator } from "./restart.ts";
 
 export class HostEviction implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
-  private readonly restart: Restart;
+  private readonly restart: RestartCoordinator;
   private readonly streams: Int32Array;
   /** For each host, 1 from its eviction until the host fails, or reconnects and learns of the eviction. */
   private readonly isEvicted: Uint8Array;
 
-  constructor(context: Context, restart: Restart) {
+  constructor(context: Context, restart: RestartCoordinator) {
     this.context = context;
     this.restart = restart;
     const { model, engine } = context;

@@ -10,13 +10,13 @@ import { NONE } from "../../../kernel/none.ts";
 import { STARTING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Instances } from "../instances.ts";
-import type { Detection } from "./detection.ts";
+import type { HostFailureDetection } from "./detection.ts";
 
-export class Isolation implements Mechanism {
+export class HostIsolationResponse implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly instances: Instances;
-  private readonly detection: Detection;
+  private readonly detection: HostFailureDetection;
   private readonly responseTimer: number;
   private readonly powerOffTimer: number;
   private readonly streams: Int32Array;
@@ -26,7 +26,7 @@ export class Isolation implements Mechanism {
    */
   private readonly deferredIncident: Int32Array;
 
-  constructor(context: Context, instances: Instances, detection: Detection) {
+  constructor(context: Context, instances: Instances, detection: HostFailureDetection) {
     this.context = context;
     this.instances = instances;
     this.detection = detection;

@@ -11,19 +11,19 @@ import { HOST_UP, STARTING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import { restartOptionsOf } from "../placement/options.ts";
 import type { Placement } from "../placement/placement.ts";
-import type { Detection } from "./detection.ts";
-import type { Restart } from "./restart.ts";
+import type { HostFailureDetection } from "./detection.ts";
+import type { RestartCoordinator } from "./restart.ts";
 
-export interface TakeoverDependencies {
-  readonly detection: Detection;
+export interface LockTakeoverDependencies {
+  readonly detection: HostFailureDetection;
   readonly placement: Placement;
-  readonly restart: Restart;
+  readonly restart: RestartCoordinator;
 }
 
 export class LockTakeover implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
-  private readonly deps: TakeoverDependencies;
+  private readonly deps: LockTakeoverDependencies;
   private readonly timer: number;
   private readonly streams: Int32Array;
   /**
@@ -38,7 +38,7 @@ export class LockTakeover implements Mechanism {
   /** The silent hosts that have been declared dead. */
   private readonly declared: BitSet;
 
-  constructor(context: Context, deps: TakeoverDependencies) {
+  constructor(context: Context, deps: LockTakeoverDependencies) {
     this.context = context;
     this.deps = deps;
     const { hosts, clusters, domains } = context.model;

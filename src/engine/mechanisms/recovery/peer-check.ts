@@ -6,7 +6,7 @@
  * at most once per outage.
  */
 import { isNever, sample } from "../../../kernel/distributions.ts";
-import { PLATFORM_AGENT } from "../../state/host-state.ts";
+import { PLATFORM_AGENT_FLAG } from "../../state/host-state.ts";
 import { HOST_UP } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { HostHealth } from "./host-health.ts";
@@ -132,7 +132,7 @@ export class PeerCheck implements Mechanism {
    */
   private segmentOf(host: number): number {
     const { state } = this.context;
-    const byAgent = state.isolates(host, "unmanage") ? state.deadAgents[host] & PLATFORM_AGENT : 0;
+    const byAgent = state.isolates(host, "unmanage") ? state.deadAgents[host] & PLATFORM_AGENT_FLAG : 0;
     if (state.isolated[host] > byAgent) return NO_NETWORK;
     return state.partitioned[host] === 1 ? PARTITION : MAIN;
   }

@@ -9,7 +9,7 @@ import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
 
-export class PowerOns {
+export class RestartLimiter {
   private readonly context: Context;
   private readonly timer: number;
   private readonly stream: Int32Array;

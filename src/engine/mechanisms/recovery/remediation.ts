@@ -17,7 +17,7 @@ import type { BmcPower } from "./bmc-power.ts";
 import type { HostHealth } from "./host-health.ts";
 import { peerCheckBatchCount } from "./peer-check.ts";
 import type { ReservedHosts } from "./reserved-hosts.ts";
-import { SharedDelays } from "./shared-delays.ts";
+import { SharedRecoveryDelays } from "./shared-delays.ts";
 
 /** The steps of a host's remediation. In `HELD`, it waits for admission. `ABANDONED` and `DONE` are final. */
 const IDLE = 0;
@@ -42,7 +42,7 @@ export class Remediation implements Mechanism {
   private readonly health: HostHealth;
   private readonly power: BmcPower;
   private readonly reservedHosts: ReservedHosts;
-  private readonly sharedDelays: SharedDelays;
+  private readonly sharedDelays: SharedRecoveryDelays;
   private readonly isUpgrading: (cluster: number) => boolean;
   private readonly timer: number;
   private readonly streams: Int32Array;
@@ -67,7 +67,7 @@ export class Remediation implements Mechanism {
     this.health = health;
     this.power = power;
     this.reservedHosts = reservedHosts;
-    this.sharedDelays = new SharedDelays(context);
+    this.sharedDelays = new SharedRecoveryDelays(context);
     this.isUpgrading = isUpgrading;
     const { model, engine } = context;
     const isUsed = model.clusters.some(({ recovery }) => recovery.remediation !== "none");

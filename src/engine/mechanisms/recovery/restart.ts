@@ -12,25 +12,25 @@
  */
 
 import { NONE } from "../../../kernel/none.ts";
-import type { Times } from "../../../kernel/times.ts";
+import type { JournaledTimes } from "../../../kernel/times.ts";
 import { LOST, OFF, RUNNING, STARTING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { VmPreemption } from "../placement/preemption.ts";
 import { ManualStarts } from "../responders/people.ts";
 import type { Responders } from "../responders/responders.ts";
-import { InstanceStarts, type StartsDeps } from "./starts.ts";
+import { InstanceStarts, type InstanceStartsDeps } from "./starts.ts";
 
-export class Restart implements Mechanism {
+export class RestartCoordinator implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly instances: Instances;
   private readonly people: ManualStarts;
   private readonly starts: InstanceStarts;
   /** For each instance, the time at which it was last lost, in seconds. */
-  private readonly lostAt: Times;
+  private readonly lostAt: JournaledTimes;
 
-  constructor(context: Context, responders: Responders, deps: Omit<StartsDeps, "people">) {
+  constructor(context: Context, responders: Responders, deps: Omit<InstanceStartsDeps, "people">) {
     this.context = context;
     this.instances = deps.instances;
     const people = new ManualStarts(

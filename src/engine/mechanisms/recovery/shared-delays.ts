@@ -4,7 +4,7 @@
  */
 import type { Context } from "../context.ts";
 
-export class SharedDelays {
+export class SharedRecoveryDelays {
   private readonly context: Context;
   /**
    * For each cluster, the time at which its latest shared delay began, in seconds. `delay` holds the length

@@ -27,7 +27,7 @@ export const WAITS_FOR_HOST = 2;
  */
 export const WAITS_FOR_CAPACITY = WAITS_FOR_HOST | 4;
 
-export class RestartShortages {
+export class RestartWaitCache {
   private readonly context: Context;
   private readonly kindOf: Int32Array;
   /**

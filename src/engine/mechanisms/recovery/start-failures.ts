@@ -4,7 +4,7 @@
  * occur.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { stuckChance } from "../../../model/instances.ts";
+import { stuckStartChance } from "../../../model/instances.ts";
 import type { Context } from "../context.ts";
 
 export class StartFailures {
@@ -40,8 +40,10 @@ export class StartFailures {
    */
   drawGivenStuck(instance: number, ofTimeout: boolean): number {
     const { startFailures } = this.context.state.groupOf(instance);
-    const drawn = this.uniform(instance, ofTimeout) * stuckChance(startFailures, ofTimeout);
-    return startFailures.findIndex((_, i) => drawn < stuckChance(startFailures.slice(0, i + 1), ofTimeout));
+    const drawn = this.uniform(instance, ofTimeout) * stuckStartChance(startFailures, ofTimeout);
+    return startFailures.findIndex(
+      (_, i) => drawn < stuckStartChance(startFailures.slice(0, i + 1), ofTimeout),
+    );
   }
 
   private drawSet(instance: number, ofTimeout: boolean): number {

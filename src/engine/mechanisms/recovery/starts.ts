@@ -10,47 +10,47 @@
 import { sample } from "../../../kernel/distributions.ts";
 import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Times } from "../../../kernel/times.ts";
+import type { JournaledTimes } from "../../../kernel/times.ts";
 import type { EvacuationFailure } from "../../../model/policies/recovery.ts";
 import { HOST_UP, LOST, RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
-import type { GroupRaces } from "../placement/group-races.ts";
+import type { AntiAffinityRaces } from "../placement/group-races.ts";
 import { DEFAULT_PLACEMENT, type PlacementOptions, restartOptionsOf } from "../placement/options.ts";
 import { ANY_HOST, type Placement } from "../placement/placement.ts";
-import type { Preemptions, VmPreemption } from "../placement/preemption.ts";
+import type { VmPreemption, VmPreemptionPlanner } from "../placement/preemption.ts";
 import { FIX_GUEST_TASK, RESET_GUEST_TASK, START_GUEST_TASK } from "../responders/guest-work.ts";
 import type { ManualStarts } from "../responders/people.ts";
 import { drawRetryTime, hasRetrySchedule } from "./back-off.ts";
-import type { Detection } from "./detection.ts";
+import type { HostFailureDetection } from "./detection.ts";
 import { neededByClusterManagement } from "./management-needs.ts";
-import { PowerOns } from "./power-ons.ts";
+import { RestartLimiter } from "./power-ons.ts";
 import type { ReservedHosts } from "./reserved-hosts.ts";
-import { RestartShortages, WAIT_REASON_UNKNOWN, WAITS_FOR_CAPACITY, WAITS_FOR_HOST } from "./shortages.ts";
+import { RestartWaitCache, WAIT_REASON_UNKNOWN, WAITS_FOR_CAPACITY, WAITS_FOR_HOST } from "./shortages.ts";
 import { StartFailures } from "./start-failures.ts";
-import { WaitingList } from "./waiting-list.ts";
+import { RestartQueues } from "./waiting-list.ts";
 
 /** The mechanisms that `InstanceStarts` uses to restart lost instances. */
-export interface StartsDeps {
+export interface InstanceStartsDeps {
   readonly instances: Instances;
   readonly placement: Placement;
   readonly admission: AdmissionControl;
-  readonly detection: Detection;
+  readonly detection: HostFailureDetection;
   readonly people: ManualStarts;
-  readonly races: GroupRaces;
-  readonly preemptions: Preemptions;
+  readonly races: AntiAffinityRaces;
+  readonly preemptions: VmPreemptionPlanner;
   readonly reservedHosts: ReservedHosts;
 }
 
 export class InstanceStarts {
   private readonly context: Context;
-  private readonly deps: StartsDeps;
+  private readonly deps: InstanceStartsDeps;
   private readonly people: ManualStarts;
   private readonly giveUp: (instance: number) => void;
-  private readonly powerOns: PowerOns;
-  private readonly waiting: WaitingList;
-  private readonly shortages: RestartShortages;
+  private readonly powerOns: RestartLimiter;
+  private readonly waiting: RestartQueues;
+  private readonly shortages: RestartWaitCache;
   private readonly restartOptions: readonly PlacementOptions[];
   private readonly retryTimer: number;
   private readonly dispatchTimer: number;
@@ -119,14 +119,14 @@ export class InstanceStarts {
   /** For each instance, the number of start attempts that have failed for lack of storage. */
   private readonly failed: Int32Array;
   /** For each instance, the time of the first start attempt that failed for lack of storage, in seconds. */
-  private readonly firstAttempt: Times;
+  private readonly firstAttempt: JournaledTimes;
   /** The undo log of the arrays that are indexed by instance. */
   private readonly journal: Journal;
 
   /**
    * Creates the mechanism, which calls `giveUp` for each instance that the platform stops trying to start.
    */
-  constructor(context: Context, deps: StartsDeps, giveUp: (instance: number) => void) {
+  constructor(context: Context, deps: InstanceStartsDeps, giveUp: (instance: number) => void) {
     this.context = context;
     this.deps = deps;
     this.people = deps.people;
@@ -138,8 +138,8 @@ export class InstanceStarts {
     const { model, engine, state } = context;
     const { arrays, timers } = engine;
     const count = model.instances.length;
-    this.powerOns = new PowerOns(context, (cluster) => this.capacityFreed(cluster));
-    this.waiting = new WaitingList(arrays, model.clusters.length, count);
+    this.powerOns = new RestartLimiter(context, (cluster) => this.capacityFreed(cluster));
+    this.waiting = new RestartQueues(arrays, model.clusters.length, count);
     this.restartOptions = model.clusters.map(restartOptionsOf);
     this.retryTimer = timers.block(count, (instance) => this.enqueue(instance));
     this.dispatchTimer = timers.block(model.clusters.length, (cluster) => this.dispatch(cluster));
@@ -149,7 +149,7 @@ export class InstanceStarts {
       const { detection, needsManagement } = model.clusters[state.clusterOf(instance)].recovery;
       return isNeeded === 1 && (needsManagement || detection === "management") ? 1 : 0;
     });
-    this.shortages = new RestartShortages(context);
+    this.shortages = new RestartWaitCache(context);
     this.journal = arrays.journal(count);
     this.lostOn = this.journal.int32().fill(NONE);
     this.incident = this.journal.int32();
@@ -702,7 +702,7 @@ export class InstanceStarts {
 
   /**
    * Forces the start that `instance` has just begun to get stuck. `ofTimeout` selects the failure modes that
-   * follow a disk timeout instead of those that follow any crash (see `stuckChance`).
+   * follow a disk timeout instead of those that follow any crash (see `stuckStartChance`).
    */
   forceStuck(instance: number, ofTimeout: boolean): void {
     if (!ofTimeout && this.stuckBy[instance] !== NONE) return;

@@ -5,7 +5,7 @@
  * take capacity that a running VM needs.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { sizeRefusal } from "../../../model/host-size.ts";
+import { hostSizeRefusal } from "../../../model/host-size.ts";
 import type { StoppedVm } from "../../../model/hosts.ts";
 import { workersOf } from "../../../model/structure/host-roles.ts";
 import { HostSearch } from "../../state/capacity-index.ts";
@@ -13,7 +13,7 @@ import type { Context, Mechanism } from "../context.ts";
 import type { FailoverHosts } from "../placement/failover-hosts.ts";
 import type { ReservedHosts } from "./reserved-hosts.ts";
 
-export class StoppedVms implements Mechanism {
+export class StoppedVmEvacuation implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly failoverHosts: FailoverHosts;
@@ -57,7 +57,7 @@ export class StoppedVms implements Mechanism {
     const reserved = this.reservedHosts.targetFor(source);
     const accepts = (host: number): boolean =>
       (reserved === NONE ? this.workers.has(host) && !this.failoverHosts.has(host) : host === reserved) &&
-      sizeRefusal(model.hosts[host].size, { threads: vm.cpu, memory: vm.memory }) === undefined;
+      hostSizeRefusal(model.hosts[host].size, { threads: vm.cpu, memory: vm.memory }) === undefined;
     const hosts = state.freeCapacity.whole[model.hosts[source].cluster];
     return this.search.best(hosts, vm.reservedCpu, vm.reservedMemory, accepts, (_, memory) => memory);
   }

@@ -10,17 +10,17 @@ import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import { restartOptionsOf } from "../placement/options.ts";
 import type { Placement } from "../placement/placement.ts";
-import type { Restart } from "./restart.ts";
+import type { RestartCoordinator } from "./restart.ts";
 
-export class StorageLoss implements Mechanism {
+export class StorageLossResponse implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly placement: Placement;
-  private readonly restart: Restart;
+  private readonly restart: RestartCoordinator;
   private readonly timer: number;
   private readonly streams: Int32Array;
 
-  constructor(context: Context, placement: Placement, restart: Restart) {
+  constructor(context: Context, placement: Placement, restart: RestartCoordinator) {
     this.context = context;
     this.placement = placement;
     this.restart = restart;

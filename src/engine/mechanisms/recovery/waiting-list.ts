@@ -7,7 +7,7 @@ import { NONE } from "../../../kernel/none.ts";
 import { QueueSet } from "../../../kernel/queue-set.ts";
 import { RESTART_PRIORITIES } from "../../state/phases.ts";
 
-export class WaitingList {
+export class RestartQueues {
   private readonly queues: QueueSet;
 
   constructor(arrays: StateArrays, clusters: number, instances: number) {

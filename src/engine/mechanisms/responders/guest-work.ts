@@ -34,7 +34,7 @@ const NO_WORK = 0;
  */
 const QUEUES = 2 * RESTART_PRIORITIES;
 
-export class GuestWork {
+export class GuestTaskQueues {
   private readonly context: Context;
   private readonly responders: Responders;
   private readonly taken: (instance: number, until: number) => void;

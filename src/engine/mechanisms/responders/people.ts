@@ -7,7 +7,7 @@
 import { sample } from "../../../kernel/distributions.ts";
 import type { Journal } from "../../../kernel/journal.ts";
 import type { Context } from "../context.ts";
-import { GuestWork, START_GUEST_TASK } from "./guest-work.ts";
+import { GuestTaskQueues, START_GUEST_TASK } from "./guest-work.ts";
 import type { Responders } from "./responders.ts";
 
 /** The stages of a manual restart, in order. `UNASSIGNED` means that no responder has been called. */
@@ -22,7 +22,7 @@ const DONE = 6;
 export class ManualStarts {
   private readonly context: Context;
   private readonly responders: Responders;
-  private readonly work: GuestWork;
+  private readonly work: GuestTaskQueues;
   private readonly arrived: (instance: number) => void;
   private readonly done: (instance: number) => void;
   /** The first of the timers, one per instance, that end the current stage. */
@@ -61,7 +61,7 @@ export class ManualStarts {
     const { arrays, timers } = engine;
     const clusters = model.clusters.length;
     this.timer = timers.block(model.instances.length, (instance) => this.endStage(instance));
-    this.work = new GuestWork(context, responders, (instance, until) =>
+    this.work = new GuestTaskQueues(context, responders, (instance, until) =>
       this.beginStage(instance, IN_PROGRESS, until),
     );
     this.checkStream = Int32Array.from(responders.teams, ({ name }) => engine.stream(`${name}|host check`));

@@ -1,5 +1,5 @@
 /** The events of partitions between sites, stretched storage, failover and data loss. See ../events.ts. */
-import type { LossyRecovery, RoleWait } from "../../../model/service-data.ts";
+import type { LossyRecovery, PrimaryWaitReason } from "../../../model/service-data.ts";
 import { KubernetesEvents } from "../kubernetes/events.ts";
 
 export class SiteEvents extends KubernetesEvents {
@@ -31,7 +31,7 @@ export class SiteEvents extends KubernetesEvents {
    * A service has lost its working primary, or the reason that it still has none (`wait`) has changed.
    * `primary` is the lost component.
    */
-  roleWaiting(_service: number, _wait: RoleWait, _primary: number): void {}
+  roleWaiting(_service: number, _wait: PrimaryWaitReason, _primary: number): void {}
   /** The component `primary` is the working primary of a service. `isNew` is true if the role has moved. */
   roleHeld(_service: number, _primary: number, _isNew: boolean): void {}
   /**

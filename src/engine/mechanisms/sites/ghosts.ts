@@ -10,16 +10,16 @@ import { stopsPartitionedInstances } from "../../../model/policies/recovery.ts";
 import { HOST_UP, STARTING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
-import type { Detection } from "../recovery/detection.ts";
-import type { Restart } from "../recovery/restart.ts";
+import type { HostFailureDetection } from "../recovery/detection.ts";
+import type { RestartCoordinator } from "../recovery/restart.ts";
 import type { Responders } from "../responders/responders.ts";
 import type { DatastoreArbiter } from "./arbiter.ts";
 import type { SiteMap } from "./site-map.ts";
 
 export interface GhostDependencies {
   readonly instances: Instances;
-  readonly detection: Detection;
-  readonly restart: Restart;
+  readonly detection: HostFailureDetection;
+  readonly restart: RestartCoordinator;
   readonly responders: Responders;
 }
 

@@ -7,16 +7,16 @@ import type { Arbitration } from "../../../model/arbitration.ts";
 import {
   AVAILABLE_BY_REPLICA_COUNT,
   AVAILABLE_WITH_ANY_COPY,
-  NO_MAJORITY,
+  AVAILABLE_WITHOUT_WITNESS_VOTE,
   REPLICA_ABSENT,
   REPLICA_CURRENT,
-  WITNESS_CUT_OFF,
+  UNAVAILABLE_WITHOUT_MAJORITY,
 } from "../storage/replicas.ts";
 import type { Volumes } from "../storage/volumes.ts";
 import type { StoredCopies, VoteResult } from "./arbiter.ts";
 import type { SiteMap } from "./site-map.ts";
 
-export class HostCopies implements StoredCopies {
+export class HostBackedCopies implements StoredCopies {
   private readonly volumes: Volumes;
   private readonly map: SiteMap;
   private readonly store: number;
@@ -71,8 +71,12 @@ export class HostCopies implements StoredCopies {
     const lacksWitness =
       !hasWitness && this.volumes.replicas.sets.store[this.firstSet].witnessAt !== undefined;
     const whileWriting =
-      owner !== NONE ? AVAILABLE_WITH_ANY_COPY : lacksWitness ? WITNESS_CUT_OFF : AVAILABLE_BY_REPLICA_COUNT;
-    this.volumes.setRule(this.store, mayWrite ? whileWriting : NO_MAJORITY);
+      owner !== NONE
+        ? AVAILABLE_WITH_ANY_COPY
+        : lacksWitness
+          ? AVAILABLE_WITHOUT_WITNESS_VOTE
+          : AVAILABLE_BY_REPLICA_COUNT;
+    this.volumes.setRule(this.store, mayWrite ? whileWriting : UNAVAILABLE_WITHOUT_MAJORITY);
   }
 
   /**

@@ -28,7 +28,7 @@ const TAKEOVER = 2;
 const RESTORE = 3;
 const TIMERS = 4;
 
-export class Mirrors {
+export class MirroredArrays {
   private readonly context: Context;
   private readonly responders: Responders;
   private readonly listener: MirrorListener;

@@ -6,20 +6,20 @@
  */
 import { outermostFirst } from "../../../model/structure/nesting.ts";
 import type { Context, Mechanism } from "../context.ts";
-import type { Dependencies } from "../failures/dependencies.ts";
+import type { DomainDependencies } from "../failures/dependencies.ts";
 import type { Impairments } from "../failures/impairments.ts";
 import type { QuorumGroups } from "../quorums/groups.ts";
 import type { Volumes } from "../storage/volumes.ts";
 import { createArbiterState, DatastoreArbiter } from "./arbiter.ts";
 import { type GhostDependencies, GhostVms } from "./ghosts.ts";
-import { HostCopies } from "./host-copies.ts";
-import { Mirrors } from "./mirrors.ts";
+import { HostBackedCopies } from "./host-copies.ts";
+import { MirroredArrays } from "./mirrors.ts";
 import { SideRanking } from "./side-ranking.ts";
 import { ALL_SITES_MASK, SiteMap } from "./site-map.ts";
 import { SlowLinks } from "./slow-links.ts";
 
 export interface PartitionDependencies extends GhostDependencies {
-  readonly dependencies: Dependencies;
+  readonly dependencies: DomainDependencies;
   readonly impairments: Impairments;
   readonly quorums: QuorumGroups;
   readonly volumes: Volumes;
@@ -27,7 +27,7 @@ export interface PartitionDependencies extends GhostDependencies {
 
 export class Partitions implements Mechanism {
   readonly map: SiteMap;
-  readonly mirrors: Mirrors;
+  readonly mirrors: MirroredArrays;
   readonly ghosts: GhostVms;
   /** For each quorum group, the side on which it continues. */
   readonly sideOfQuorum: Int32Array;
@@ -49,7 +49,7 @@ export class Partitions implements Mechanism {
     const map = new SiteMap(context, deps.dependencies, deps.impairments);
     this.map = map;
     this.timer = engine.timers.block(1, () => this.resolve());
-    this.mirrors = new Mirrors(context, deps.responders, {
+    this.mirrors = new MirroredArrays(context, deps.responders, {
       changed: () => this.wake(),
       forced: (store, side) => arbiters.get(store)?.setOwner(side),
     });
@@ -63,7 +63,7 @@ export class Partitions implements Mechanism {
       const copies =
         datastore.kind === "mirrored"
           ? this.mirrors.copiesOf(store)
-          : new HostCopies(deps.volumes, map, store, rules);
+          : new HostBackedCopies(deps.volumes, map, store, rules);
       arbiters.set(store, new DatastoreArbiter(context, map, state, store, rules, copies));
     });
     this.arbitersOf = model.clusters.map((_, cluster) =>

@@ -7,7 +7,7 @@ import { NONE } from "../../../kernel/none.ts";
 import { enclosingSite, linkedSites, siteOfDomain } from "../../../model/sites.ts";
 import { HOST_UP, RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
-import type { Dependencies } from "../failures/dependencies.ts";
+import type { DomainDependencies } from "../failures/dependencies.ts";
 import type { Impairments } from "../failures/impairments.ts";
 
 /** The bit mask of all sites. It is the only side while there is no partition. */
@@ -25,7 +25,7 @@ export class SiteMap {
   /** For each host, 1 while a partition separates it from the side on which its cluster continues. */
   readonly isSevered: Uint8Array;
   private readonly context: Context;
-  private readonly dependencies: Dependencies;
+  private readonly dependencies: DomainDependencies;
   private readonly impairments: Impairments;
   private readonly ofHost: Int32Array;
   private readonly ofDomain: Int32Array;
@@ -37,7 +37,7 @@ export class SiteMap {
   /** For each site, the bit mask of the sites from which it is cut off. */
   private readonly cutFrom: Int32Array;
 
-  constructor(context: Context, dependencies: Dependencies, impairments: Impairments) {
+  constructor(context: Context, dependencies: DomainDependencies, impairments: Impairments) {
     this.impairments = impairments;
     this.context = context;
     this.dependencies = dependencies;

@@ -7,11 +7,11 @@
 import { fixed } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
-import type { Dependencies } from "../failures/dependencies.ts";
+import type { DomainDependencies } from "../failures/dependencies.ts";
 import { slowHostStallPeriod } from "../storage/gray-hosts.ts";
 import { REPLICA_CURRENT, REPLICA_STALE } from "../storage/replicas.ts";
 import type { Volumes } from "../storage/volumes.ts";
-import type { Mirrors } from "./mirrors.ts";
+import type { MirroredArrays } from "./mirrors.ts";
 import type { SiteMap } from "./site-map.ts";
 
 /**
@@ -24,8 +24,8 @@ export class SlowLinks {
   private readonly context: Context;
   private readonly map: SiteMap;
   private readonly volumes: Volumes;
-  private readonly dependencies: Dependencies;
-  private readonly mirrors: Mirrors;
+  private readonly dependencies: DomainDependencies;
+  private readonly mirrors: MirroredArrays;
   /**
    * The index of the first in a block of timers, one per datastore. Each begins or ends its datastore's next
    * stall. One extra timer at the end does the same for the storage arrays that hosts depend on directly.
@@ -42,8 +42,8 @@ export class SlowLinks {
   constructor(
     context: Context,
     map: SiteMap,
-    { volumes, dependencies }: { volumes: Volumes; dependencies: Dependencies },
-    mirrors: Mirrors,
+    { volumes, dependencies }: { volumes: Volumes; dependencies: DomainDependencies },
+    mirrors: MirroredArrays,
   ) {
     this.context = context;
     this.map = map;

@@ -9,7 +9,7 @@
  */
 
 import { type ReplicatedDatastore, replicaCounts } from "../../../model/datastores.ts";
-import { flatten, type Lists } from "../../../model/lists.ts";
+import { type PackedLists, packLists } from "../../../model/lists.ts";
 import type { Model } from "../../../model/model.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { ReplicaPlacement, type ReplicaTieBreaker, tieBreakerFor } from "./replica-placement.ts";
@@ -58,7 +58,7 @@ export interface DataSets {
    */
   readonly firstWitness: Int32Array;
   /** For each data set (data that is replicated as one unit), the instances whose volumes it contains. */
-  readonly instances: Lists;
+  readonly instances: PackedLists;
   /** For each replica or witness, the index of the volume or striped datastore that it belongs to. */
   readonly setOf: Int32Array;
   /**
@@ -139,7 +139,7 @@ function hostsByPlace({ placeOfHost }: ReplicatedDatastore): number[] {
 
 function columnsOf(sets: readonly DataSet[]): DataSets {
   const replicas = sets.flatMap(({ hosts }, set) => hosts.map((host, n) => ({ host, n, set })));
-  const firstReplica = flatten(sets.map(({ hosts }) => hosts)).start;
+  const firstReplica = packLists(sets.map(({ hosts }) => hosts)).start;
   const isStriped = ({ store }: DataSet) => store.layout === "spread";
   return {
     count: sets.length,
@@ -155,7 +155,7 @@ function columnsOf(sets: readonly DataSet[]): DataSets {
     firstWitness: Int32Array.from(sets, (set, index) =>
       isStriped(set) ? firstReplica[index + 1] : firstReplica[index] + replicaCounts(set.store).copies,
     ),
-    instances: flatten(sets.map(({ instances }) => instances)),
+    instances: packLists(sets.map(({ instances }) => instances)),
     setOf: Int32Array.from(replicas, ({ set }) => set),
     slotOf: Int32Array.from(replicas, ({ host, n, set }) =>
       isStriped(sets[set]) ? sets[set].store.placeOfHost[host] : n,

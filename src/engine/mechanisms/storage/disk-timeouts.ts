@@ -14,21 +14,21 @@ import {
   UNIFORM,
 } from "../../../kernel/distributions.ts";
 import type { Journal } from "../../../kernel/journal.ts";
-import type { Times } from "../../../kernel/times.ts";
-import { flatten, type Lists } from "../../../model/lists.ts";
+import type { JournaledTimes } from "../../../kernel/times.ts";
+import { type PackedLists, packLists } from "../../../model/lists.ts";
 import type { Context } from "../context.ts";
 
 export class DiskTimeouts {
   private readonly context: Context;
   /** For each instance, the time at which its disk I/O stalled, in seconds. */
-  private readonly since: Times;
+  private readonly since: JournaledTimes;
   private readonly timeoutTimer: number;
   private readonly drawTimer: number;
   // The following four fields have one entry per instance group.
   private readonly timeout: readonly Distribution[];
   private readonly shortest: Float64Array;
   private readonly stream: Int32Array;
-  private readonly members: Lists;
+  private readonly members: PackedLists;
   /** For each instance, 1 while it is stalled and waits for its group's timer to draw its timeout. */
   private readonly isDeferred: Uint8Array;
   /** For each group, the number of instances whose draw is deferred. */
@@ -38,7 +38,7 @@ export class DiskTimeouts {
   private readonly journal: Journal;
 
   /** Creates the timeouts. The caller records in `since` when each instance stalled. */
-  constructor(context: Context, since: Times) {
+  constructor(context: Context, since: JournaledTimes) {
     this.context = context;
     this.since = since;
     const { model, engine, events } = context;
@@ -54,7 +54,7 @@ export class DiskTimeouts {
     );
     const members: number[][] = groups.map(() => []);
     for (const [instance, { group }] of instances.entries()) members[group].push(instance);
-    this.members = flatten(members);
+    this.members = packLists(members);
     this.journal = engine.arrays.journal(instances.length);
     this.isDeferred = this.journal.uint8();
     this.deferred = engine.arrays.int32(groups.length);

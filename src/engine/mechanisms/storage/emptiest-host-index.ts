@@ -10,12 +10,12 @@ import {
   HostSearch,
 } from "../../state/capacity-index.ts";
 import type { HostRanks } from "../../state/host-ranks.ts";
-import { FEW_HOSTS } from "../../state/rules.ts";
+import { LINEAR_SCAN_HOSTS_MAX } from "../../state/rules.ts";
 
 /**
  * The maximum number of failure domains for which a datastore keeps one search tree of hosts per domain. A
  * search can then skip whole domains. For example, with 3 racks and replicas already in 2, only one rack's
- * tree is searched. A datastore with at most `FEW_HOSTS` hosts always uses a single tree.
+ * tree is searched. A datastore with at most `LINEAR_SCAN_HOSTS_MAX` hosts always uses a single tree.
  */
 const FEW_PLACES = 8;
 
@@ -41,7 +41,7 @@ export class EmptiestHostIndex {
       if (store.kind !== "replicated" || store.layout === "spread") return [];
       const { placeOfHost, places, cluster } = store;
       const placed = model.clusters[cluster].hosts.filter((host) => placeOfHost[host] !== NONE);
-      if (places > FEW_PLACES || placed.length <= FEW_HOSTS) return [this.indexes.of(placed)];
+      if (places > FEW_PLACES || placed.length <= LINEAR_SCAN_HOSTS_MAX) return [this.indexes.of(placed)];
       return Array.from({ length: places }, (_, place) =>
         this.indexes.of(placed.filter((host) => placeOfHost[host] === place)),
       );

@@ -1,13 +1,13 @@
 /**
  * Tracks volumes on external datastores, such as arrays, which are down while their backing domain is down.
  */
-import { flatten, type Lists } from "../../../model/lists.ts";
+import { type PackedLists, packLists } from "../../../model/lists.ts";
 import type { Context } from "../context.ts";
 
 export class ExternalVolumes {
   private readonly context: Context;
   /** For each failure domain, the instances whose volumes it stores. */
-  private readonly instances: Lists;
+  private readonly instances: PackedLists;
 
   constructor(context: Context) {
     this.context = context;
@@ -18,7 +18,7 @@ export class ExternalVolumes {
       const datastore = store < 0 ? undefined : model.stores[store];
       if (datastore?.kind === "external") instances[datastore.domain].push(instance);
     });
-    this.instances = flatten(instances);
+    this.instances = packLists(instances);
   }
 
   /**

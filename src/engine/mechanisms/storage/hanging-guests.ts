@@ -3,7 +3,7 @@
  * when storage returns, or slightly later if the platform has to resume the guest. After the timeout, the
  * guest's file systems are read-only and its processes have died, so only a reset recovers it.
  */
-import type { Times } from "../../../kernel/times.ts";
+import type { JournaledTimes } from "../../../kernel/times.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import { DiskTimeouts } from "./disk-timeouts.ts";
@@ -15,7 +15,7 @@ export class HangingGuests implements Mechanism {
   private readonly resumeTimer: number;
   private readonly resumeStream: Int32Array;
   /** For each instance, the simulated time at which its disk I/O stalled, in seconds. */
-  private readonly since: Times;
+  private readonly since: JournaledTimes;
 
   constructor(context: Context) {
     this.context = context;

@@ -5,7 +5,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
-import type { Links } from "../links.ts";
+import type { HostNetworkLinks } from "../links.ts";
 import type { DataSets } from "./data-sets.ts";
 
 export class RebuildCopies {
@@ -21,7 +21,7 @@ export class RebuildCopies {
   readonly setOfEnd: Int32Array;
 
   private readonly context: Context;
-  private readonly links: Links;
+  private readonly links: HostNetworkLinks;
   private readonly sets: DataSets;
   private readonly timer: number;
   /**
@@ -49,7 +49,7 @@ export class RebuildCopies {
    * Creates the copy tracker, which calls `ended` when the rebuild copy of a data set completes, but not when
    * the copy is stopped.
    */
-  constructor(context: Context, links: Links, sets: DataSets, ended: (set: number) => void) {
+  constructor(context: Context, links: HostNetworkLinks, sets: DataSets, ended: (set: number) => void) {
     this.context = context;
     this.links = links;
     this.sets = sets;

@@ -11,7 +11,7 @@ import { BitSet } from "../../../kernel/bit-set.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { QueueSet } from "../../../kernel/queue-set.ts";
 import type { Context } from "../context.ts";
-import type { Links } from "../links.ts";
+import type { HostNetworkLinks } from "../links.ts";
 import type { DataSets } from "./data-sets.ts";
 import { RebuildCopies } from "./rebuild-copies.ts";
 import { REPLICA_ABSENT, REPLICA_CURRENT, type Replicas } from "./replicas.ts";
@@ -47,7 +47,7 @@ export class Rebuilds {
    */
   constructor(
     context: Context,
-    links: Links,
+    links: HostNetworkLinks,
     replicas: Replicas,
     incident: Int32Array,
     rebuilt: (set: number) => void,

@@ -31,14 +31,14 @@ export const REPLICA_ABSENT = 3;
  */
 export const AVAILABLE_BY_REPLICA_COUNT = 0;
 /** The availability rule under which the witness has no vote, because it cannot be reached. */
-export const WITNESS_CUT_OFF = 1;
+export const AVAILABLE_WITHOUT_WITNESS_VOTE = 1;
 /** The availability rule under which any up-to-date copy is enough, because one site owns the data. */
 export const AVAILABLE_WITH_ANY_COPY = 2;
 /**
  * The availability rule under which all volumes are down, because the datastore lacks a majority of the
  * votes.
  */
-export const NO_MAJORITY = 3;
+export const UNAVAILABLE_WITHOUT_MAJORITY = 3;
 
 type ReplicaFilter = (replica: number) => boolean;
 const ANY: ReplicaFilter = () => true;
@@ -361,7 +361,7 @@ export class Replicas {
     const { firstReplica, firstWitness, tolerance, copies, storeIndex } = this.sets;
     const rule = this.rule[storeIndex[set]];
     const copiesGone = this.slotsWith(set, firstWitness[set], isGone);
-    if (rule === NO_MAJORITY || copiesGone >= copies[set]) return false;
+    if (rule === UNAVAILABLE_WITHOUT_MAJORITY || copiesGone >= copies[set]) return false;
     if (rule === AVAILABLE_BY_REPLICA_COUNT)
       return this.slotsWith(set, firstReplica[set + 1], isOut) <= tolerance[set];
     return rule === AVAILABLE_WITH_ANY_COPY || copiesGone < tolerance[set];

@@ -11,7 +11,7 @@ import { type Distribution, isNever, sample } from "../../../kernel/distribution
 import { NONE } from "../../../kernel/none.ts";
 import { HOST_IN_MAINTENANCE, HOST_UP, RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism, PartFilter } from "../context.ts";
-import type { Links } from "../links.ts";
+import type { HostNetworkLinks } from "../links.ts";
 import type { Responders } from "../responders/responders.ts";
 import { type DataSets, dataSetsOf } from "./data-sets.ts";
 import { DrainGate } from "./drain-gate.ts";
@@ -79,7 +79,7 @@ export class Volumes implements Mechanism {
    */
   private readonly resumesAt: Float64Array;
 
-  constructor(context: Context, links: Links, responders: Responders) {
+  constructor(context: Context, links: HostNetworkLinks, responders: Responders) {
     this.context = context;
     this.external = new ExternalVolumes(context);
     const { model, engine } = context;
@@ -165,7 +165,7 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Sets the availability rule, such as `NO_MAJORITY`, of the datastore `store`, and reevaluates its volumes.
+   * Sets the availability rule, such as `UNAVAILABLE_WITHOUT_MAJORITY`, of the datastore `store`, and reevaluates its volumes.
    */
   setRule(store: number, rule: number): void {
     if (this.replicas.rule[store] === rule) return;

@@ -8,11 +8,11 @@ import { sumBy } from "../../../statistics/sum.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import type { InventoryCluster, InventoryHost, Vm } from "../../inventory.ts";
 import { addVmRestriction, limitHosts, recordMissingCheckInputs } from "../../restrictions.ts";
-import { type CheckedCluster, launcherNeedsFromPod, limitByLauncher } from "../kubevirt-launchers.ts";
-import { checkLauncherLimits, type Launchers } from "./launcher-limits.ts";
-import { replicaHostsByVolume, replicaReserves } from "./longhorn.ts";
+import { type KubevirtCheckContext, launcherNeedsFromPod, limitByLauncher } from "../kubevirt-launchers.ts";
+import { checkLauncherLimits, type LauncherPodsByVm } from "./launcher-limits.ts";
+import { replicaHostLossLimits, replicaHostsByVolume } from "./longhorn.ts";
 import type { Manifests } from "./manifests.ts";
-import { keyOf, namespaceOf, type WorkloadNotes } from "./objects.ts";
+import { namespacedKeyOf, namespaceOf, type WorkloadNotes } from "./objects.ts";
 import { controllerOf, hasFinished, isPodOfVm } from "./pods.ts";
 import { resolvePriority } from "./priorities.ts";
 import { podRequest } from "./requests.ts";
@@ -35,7 +35,7 @@ export function addKubevirtCompanions(
     if (name !== undefined || priority.value) vm.priorityClass = { name, ...priority };
   }
   const volumes = new ClusterVolumes(manifests, cluster.nodes ?? [], notes);
-  const claims = new Set(manifests.claims.map(({ metadata }) => keyOf(metadata)));
+  const claims = new Set(manifests.claims.map(({ metadata }) => namespacedKeyOf(metadata)));
   const holdersOf = replicaHostsByVolume(cluster.hosts, manifests);
   // The KubeVirt reader has marked these two inputs as missing, because it does not see claims and replicas.
   // They are supplied here.
@@ -43,7 +43,7 @@ export function addKubevirtCompanions(
   cluster.facts.areCopiesLocated ||= holdersOf.size > 0;
   for (const vm of cluster.vms)
     for (const name of vm.claims ?? []) {
-      if (!claims.has(keyOf({ name, namespace: vm.namespace }))) {
+      if (!claims.has(namespacedKeyOf({ name, namespace: vm.namespace }))) {
         recordMissingCheckInputs(cluster, { disks: false, replicas: false });
         continue;
       }
@@ -64,17 +64,17 @@ function identityOf({ name, namespace }: Vm): ObjectIdentity {
  * Applies the resource requests and node selector of each VM's pod to the VM, and records the requests of all
  * other pods as capacity held on their hosts. Returns the pod of each VM.
  */
-function addRequests(cluster: InventoryCluster, pods: readonly PodManifest[]): Launchers {
+function addRequests(cluster: InventoryCluster, pods: readonly PodManifest[]): LauncherPodsByVm {
   const { hosts, vms, facts } = cluster;
   const nodes = new Map(cluster.nodes?.map((node) => [node.name, node]));
-  const checked: CheckedCluster = { cluster, nodeOf: (host) => host && nodes.get(host.name) };
+  const checked: KubevirtCheckContext = { cluster, nodeOf: (host) => host && nodes.get(host.name) };
   const bound = pods.filter((pod) => pod.spec?.nodeName && !hasFinished(pod));
   const launchers = new Map<Vm, PodManifest>();
   if (bound.length === 0) return launchers;
   facts.missingInputs.delete("pods");
   const requestsOf = (some: readonly PodManifest[], resource: string): number =>
     sumBy(some, ({ spec }) => spec && podRequest(spec, resource));
-  const vmOf = new Map(vms.map((vm) => [`${keyOf(identityOf(vm))} ${vm.host?.name}`, vm]));
+  const vmOf = new Map(vms.map((vm) => [`${namespacedKeyOf(identityOf(vm))} ${vm.host?.name}`, vm]));
   const others: PodManifest[] = [];
   for (const pod of bound) {
     const owner = `${namespaceOf(pod.metadata)}/${controllerOf(pod)?.name}`;
@@ -125,7 +125,7 @@ function checkReplicas(
   holders: readonly InventoryHost[] | undefined,
 ): void {
   const { reserves, doubts } = cluster.facts;
-  const subject = keyOf(identityOf(vm));
+  const subject = namespacedKeyOf(identityOf(vm));
   if (holders === undefined) {
     if (onNodes?.software !== "longhorn") return;
     recordMissingCheckInputs(cluster, { replicas: false });
@@ -133,5 +133,5 @@ function checkReplicas(
     if (onNodes.copies === 1) doubts.push({ check: "replicas", text });
     return;
   }
-  reserves.push(...replicaReserves(subject, name, holders, cluster.nodes ?? []));
+  reserves.push(...replicaHostLossLimits(subject, name, holders, cluster.nodes ?? []));
 }

@@ -2,8 +2,8 @@
 
 import { sumBy } from "../../../statistics/sum.ts";
 import { grouped } from "../../../text/format/grouped.ts";
-import type { InventoryBudget } from "../../applications.ts";
-import { labelOf, noteOn, replicasOf, type WorkloadNotes } from "./objects.ts";
+import type { InventoryDisruptionBudget } from "../../applications.ts";
+import { addNoteOnObjects, displayNameOf, replicasOf, type WorkloadNotes } from "./objects.ts";
 import type { BudgetManifest } from "./schemas.ts";
 import type { WorkloadIndex } from "./workload-index.ts";
 
@@ -11,7 +11,7 @@ import type { WorkloadIndex } from "./workload-index.ts";
  * Converts a pod count or percentage to scenario syntax. Scenarios do not allow percentages above 100%, so
  * these become a count based on `replicas`.
  */
-export function podAmountOf(
+export function podCountOrPercentOf(
   written: number | string | undefined,
   replicas: number,
 ): number | string | undefined {
@@ -28,17 +28,17 @@ export function budgetsByWorkload(
   budgets: readonly BudgetManifest[],
   index: WorkloadIndex,
   notes: WorkloadNotes,
-): Map<number, InventoryBudget> {
+): Map<number, InventoryDisruptionBudget> {
   const { workloads } = index;
   const pairs = budgets.flatMap((manifest) => {
     // The budgets of Rook and Longhorn are skipped: Rook replaces its own as soon as a drain begins, and
     // Longhorn deletes its own.
     if (/^(rook-ceph-osd|instance-manager-)/.test(manifest.metadata.name)) {
-      notes.unused("storage operator's budget", labelOf(manifest));
+      notes.unused("storage operator's budget", displayNameOf(manifest));
       return [];
     }
     const covered = index.selectedBy(manifest, manifest.spec.selector);
-    if (covered.length === 0) notes.unused("unmatched budget", labelOf(manifest));
+    if (covered.length === 0) notes.unused("unmatched budget", displayNameOf(manifest));
     const budget = {
       ...budgetOf(
         manifest,
@@ -49,12 +49,12 @@ export function budgetsByWorkload(
     return covered.map((id) => ({ id, budget }));
   });
   const listed = grouped(pairs, ({ id }) => id);
-  noteOn(
+  addNoteOnObjects(
     notes,
     "overlapping-budgets",
     listed.flatMap(([id, same]) => (same.length > 1 ? workloads[id] : [])),
   );
-  return new Map<number, InventoryBudget>([
+  return new Map<number, InventoryDisruptionBudget>([
     ...workloads.flatMap((workload, id) => {
       const spec = workload.operated?.budget;
       const among = spec?.selector ? index.selectedBy(workload, spec.selector) : [id];
@@ -76,9 +76,12 @@ export function budgetsByWorkload(
   ]);
 }
 
-function budgetOf({ spec }: { spec: Partial<BudgetManifest["spec"]> }, replicas: number): InventoryBudget {
+function budgetOf(
+  { spec }: { spec: Partial<BudgetManifest["spec"]> },
+  replicas: number,
+): InventoryDisruptionBudget {
   const [minAvailable, maxUnavailable] = [spec.minAvailable, spec.maxUnavailable].map((amount) =>
-    podAmountOf(amount, replicas),
+    podCountOrPercentOf(amount, replicas),
   );
   const alwaysAllows = spec.unhealthyPodEvictionPolicy === "AlwaysAllow";
   if (maxUnavailable !== undefined) return { maxUnavailable, alwaysAllows };

@@ -8,7 +8,7 @@ import {
   type LabelRequirement,
   requirementsOf,
 } from "../kubernetes-selectors.ts";
-import { labelOf, namespaceOf, noteOn, podLabelsOf, type WorkloadNotes } from "./objects.ts";
+import { addNoteOnObjects, displayNameOf, namespaceOf, podLabelsOf, type WorkloadNotes } from "./objects.ts";
 import type { PodTemplateSpec, WorkloadManifest } from "./schemas.ts";
 import { ALL_NAMESPACES, NO_NAMESPACE, type WorkloadIndex } from "./workload-index.ts";
 
@@ -32,7 +32,7 @@ export function podConstraintsOf(
   const workload = index.workloads[id];
   if (workload.kind === "DaemonSet") return { apart: [], near: [], preferApart: [], spread: [] };
   const { affinity, topologySpreadConstraints, containers, hostNetwork } = workload.spec.template.spec;
-  const name = labelOf(workload);
+  const name = displayNameOf(workload);
   const rulesOf = (term: SelectingTerm, isPreference: boolean): InventoryPodRule[] => {
     const { topologyKey: over, matchLabelKeys } = term;
     const selected = selectedBy(term, workload, index);
@@ -41,7 +41,7 @@ export function podConstraintsOf(
     if (among.length === 0) notes.unused("unmatched placement rule", name);
     else if (over === HOSTNAME_LABEL || nodes.some(({ labels }) => Object.hasOwn(labels, over)))
       return [{ over, among, isPerRevision }];
-    else noteOn(notes, "unknown-topology-key", [workload], { isPreference });
+    else addNoteOnObjects(notes, "unknown-topology-key", [workload], { isPreference });
     return [];
   };
   const [attracting, wished] = termsOf(affinity?.podAffinity);

@@ -7,11 +7,11 @@ import { grouped } from "../../../text/format/grouped.ts";
 import { isLongRunningController } from "./kinds.ts";
 import type { Manifests } from "./manifests.ts";
 import {
+  addNoteOnObjects,
+  displayNameOf,
   finderByName,
-  keyOf,
-  labelOf,
   type NamedObject,
-  noteOn,
+  namespacedKeyOf,
   type ObjectReader,
   podLabelsOf,
   replicasOf,
@@ -68,7 +68,7 @@ export function runningWorkloads(manifests: Manifests, notes: WorkloadNotes): Ru
   return (
     notes.keepsLiveState ? [...all.map(withSurgePods), ...transient] : autoscaled(all, manifests.read, notes)
   ).filter(({ workload }) => {
-    if (replicasOf(workload) === 0) notes.unused("zero-replica workload", labelOf(workload));
+    if (replicasOf(workload) === 0) notes.unused("zero-replica workload", displayNameOf(workload));
     return replicasOf(workload) > 0;
   });
 }
@@ -102,11 +102,11 @@ function autoscaled(
     const target = named(name, scaler.metadata.namespace).find(
       (each) => each.kind === kind || each.isDerived,
     );
-    if (target === undefined) notes.unused("unmatched autoscaler", labelOf(scaler));
+    if (target === undefined) notes.unused("unmatched autoscaler", displayNameOf(scaler));
     else if (replicasOf(target) > 0)
       least.set(target, Math.max(least.get(target) ?? replicasOf(target), minReplicas));
   }
-  noteOn(notes, "autoscalers", [...least.keys()]);
+  addNoteOnObjects(notes, "autoscalers", [...least.keys()]);
   return all.map(({ workload, pods }) => ({
     workload: withReplicas(workload, least.get(workload) ?? replicasOf(workload)),
     pods,
@@ -119,7 +119,7 @@ function ofOtherControllers(pods: readonly PodManifest[], notes: WorkloadNotes):
     if (owner === undefined || !isLongRunningController(owner)) {
       if (owner?.kind && owner.kind !== "Node")
         notes.unused("other pod controller", `${owner.kind} ${owner.name}`);
-      else notes.unused("standalone pod", labelOf(pod));
+      else notes.unused("standalone pod", displayNameOf(pod));
       return [];
     }
     // A per-revision owner, such as a ReplicaSet, has a hash suffix in its name. The suffix is removed below,
@@ -137,7 +137,7 @@ function ofOtherControllers(pods: readonly PodManifest[], notes: WorkloadNotes):
       metadata: { name, namespace: pod.metadata.namespace },
     };
   });
-  return grouped(owned, ({ kind, metadata }) => `${kind} ${keyOf(metadata)}`).map(([, same]) => {
+  return grouped(owned, ({ kind, metadata }) => `${kind} ${namespacedKeyOf(metadata)}`).map(([, same]) => {
     const members = same.map(({ pod }) => pod);
     return { workload: workloadOfPods(same[0], members), pods: members };
   });

@@ -9,18 +9,25 @@ import type { InventoryApplications, InventoryWorkload, ObservedCall } from "../
 import { maxOf } from "../../inventory.ts";
 import type { KubernetesNode } from "../../node.ts";
 import { addNote } from "../../notes/add.ts";
-import { budgetsByWorkload, podAmountOf } from "./budgets.ts";
+import { budgetsByWorkload, podCountOrPercentOf } from "./budgets.ts";
 import { podConstraintsOf } from "./constraints.ts";
 import { type RunningWorkload, runningWorkloads } from "./controllers.ts";
 import { eligibleNodes, tolerationSecondsOf } from "./eligible-nodes.ts";
 import type { Manifests } from "./manifests.ts";
-import { labelOf, namespaceOf, noteOn, replicasOf, type WorkloadNotes, withReplicas } from "./objects.ts";
+import {
+  addNoteOnObjects,
+  displayNameOf,
+  namespaceOf,
+  replicasOf,
+  type WorkloadNotes,
+  withReplicas,
+} from "./objects.ts";
 import { spreadOverRacks } from "./operators/racks.ts";
-import { requestPaths } from "./paths/request-paths.ts";
+import { buildRequestPaths } from "./paths/request-paths.ts";
 import { podsOfReplicas } from "./pods.ts";
 import { resolvePriority } from "./priorities.ts";
 import { realWorkloadDescriber } from "./real-workloads.ts";
-import { otherRequests, requestOf } from "./requests.ts";
+import { otherRequests, replicaRequestOf } from "./requests.ts";
 import type { PodTemplateSpec, PriorityClassManifest, WorkloadManifest } from "./schemas.ts";
 import { keepsDataOnHost, servicesByWorkload, softwareOf, storeGuessOf } from "./software.ts";
 import { ClusterVolumes, type WorkloadStorage } from "./volumes.ts";
@@ -58,7 +65,7 @@ export function applicationsOf(
     if (workload.kind !== "DaemonSet") return { workload, pods, places };
     if (places.eligible.length > 0)
       return { workload: withReplicas(workload, places.eligible.length), pods, places };
-    noteOn(notes, "daemonsets-without-nodes", [workload]);
+    addNoteOnObjects(notes, "daemonsets-without-nodes", [workload]);
     return [];
   });
   const index = new WorkloadIndex(
@@ -81,7 +88,7 @@ export function applicationsOf(
     addNote(
       notes,
       "missing-nodes",
-      nodeNames.some((name) => name && !nodesByName.has(name)) ? [{ name: labelOf(workload) }] : [],
+      nodeNames.some((name) => name && !nodesByName.has(name)) ? [{ name: displayNameOf(workload) }] : [],
     );
     noteUnusedSettings(workload, notes);
     return {
@@ -89,11 +96,11 @@ export function applicationsOf(
       namesFirst: !workload.isDerived && workload.kind !== "DaemonSet",
       name: workload.metadata.name,
       namespace: namespaceOf(workload.metadata),
-      label: labelOf(workload),
+      label: displayNameOf(workload),
       kind: workload.kind,
       count: replicasOf(workload),
-      cpu: requestOf(template, specs, "cpu"),
-      memory: requestOf(template, specs, "memory"),
+      cpu: replicaRequestOf(template, specs, "cpu"),
+      memory: replicaRequestOf(template, specs, "memory"),
       resources: countedResources(
         specs.find(({ containers }) => containers.length > 0) ?? template,
         nodes,
@@ -124,18 +131,18 @@ export function applicationsOf(
   return {
     workloads,
     ...(notes.keepsLiveState && { manifests, running }),
-    ...requestPaths(manifests, withRacks, index, observed, notes),
+    ...buildRequestPaths(manifests, withRacks, index, observed, notes),
   };
 }
 
 function noteUnusedSettings(workload: WorkloadManifest, notes: WorkloadNotes): void {
   const template = workload.spec.template.spec;
   if ((template.schedulerName ?? "default-scheduler") !== "default-scheduler")
-    notes.unused("custom scheduler setting", labelOf(workload));
+    notes.unused("custom scheduler setting", displayNameOf(workload));
   addNote(
     notes,
     "stop-times",
-    workload.kind !== "DaemonSet" && stopsSlowly(template) ? [{ name: labelOf(workload) }] : [],
+    workload.kind !== "DaemonSet" && stopsSlowly(template) ? [{ name: displayNameOf(workload) }] : [],
   );
 }
 
@@ -155,7 +162,7 @@ function placeInRacks(
     const current = Array.from({ length: count }, (_, replica) => known[replica]);
     const placement = spreadOverRacks(key, current, eligible);
     workloads[id] = { ...workloads[id], placement };
-    noteOn(notes, "even-racks", current.includes(undefined) ? [each.workload] : []);
+    addNoteOnObjects(notes, "even-racks", current.includes(undefined) ? [each.workload] : []);
     return { ...each, racks: placement.map((node) => node?.labels[key]) };
   });
 }
@@ -227,7 +234,7 @@ function priorityOf(
   addNote(
     notes,
     "missing-priority-classes",
-    template.priorityClassName && priority === undefined ? [{ name: labelOf(workload) }] : [],
+    template.priorityClassName && priority === undefined ? [{ name: displayNameOf(workload) }] : [],
   );
   return { priority: priority ?? 0, preempts };
 }
@@ -263,12 +270,12 @@ function updateSettingsOf(workload: WorkloadManifest, notes: WorkloadNotes): Raw
   if (workload.kind === "StatefulSet") {
     const { partition, maxUnavailable = 1 } = updateStrategy?.rollingUpdate ?? {};
     if (updateStrategy?.type === "OnDelete" || partition || maxUnavailable !== 1)
-      notes.unused("StatefulSet update setting", labelOf(workload));
+      notes.unused("StatefulSet update setting", displayNameOf(workload));
     return { podManagementPolicy: podManagementPolicy === "Parallel" ? "Parallel" : undefined };
   }
   if (strategy?.type === "Recreate") return { strategy: "Recreate" };
   const [maxSurge, maxUnavailable] = (["maxSurge", "maxUnavailable"] as const)
-    .map((key) => podAmountOf(strategy?.rollingUpdate?.[key], replicasOf(workload)))
+    .map((key) => podCountOrPercentOf(strategy?.rollingUpdate?.[key], replicasOf(workload)))
     .map((amount) => (amount === "25%" ? undefined : amount));
   // If both limits are zero, the Deployment controller allows one unavailable replica.
   return { maxSurge, maxUnavailable: maxSurge === 0 && maxUnavailable === 0 ? 1 : maxUnavailable };

@@ -10,7 +10,7 @@ import {
   meetsAll,
 } from "../kubernetes-selectors.ts";
 import { isStateTaint, type Toleration, tolerates } from "../kubernetes-taints.ts";
-import { labelOf, type WorkloadNotes } from "./objects.ts";
+import { displayNameOf, type WorkloadNotes } from "./objects.ts";
 import type { PodTemplateSpec, WorkloadManifest } from "./schemas.ts";
 
 const UNREACHABLE = "node.kubernetes.io/unreachable";
@@ -44,7 +44,7 @@ export function eligibleNodes(
   const tolerations = [...own, ...(pod?.tolerations ?? [])];
   const terms =
     affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
-  const name = labelOf(workload);
+  const name = displayNameOf(workload);
   const untolerated = (node: KubernetesNode, effect: RegExp): NodeTaint[] =>
     node.taints.filter(
       (taint) =>

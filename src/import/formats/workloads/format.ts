@@ -24,7 +24,7 @@ import { addKubevirtCompanions } from "./beside-vms.ts";
 import { applicationsOf } from "./convert.ts";
 import { isBoundPod, isReadWithWorkloads, isWorkload, RELEASE_KINDS } from "./kinds.ts";
 import { type Manifests, manifestsIn } from "./manifests.ts";
-import { labelOf } from "./objects.ts";
+import { displayNameOf } from "./objects.ts";
 import { METADATA } from "./schemas.ts";
 
 const IRRELEVANT: readonly IrrelevantParts[] = [
@@ -84,7 +84,9 @@ export const kubernetesWorkloads: Format = {
       addNote(
         inventory,
         "excluded-workloads",
-        [...manifests.workloads, ...manifests.operated].map((workload) => ({ name: labelOf(workload) })),
+        [...manifests.workloads, ...manifests.operated].map((workload) => ({
+          name: displayNameOf(workload),
+        })),
       );
     }
   },
@@ -118,7 +120,7 @@ function simulatedCluster(
 function releasesIn({ read, pods }: Manifests): Note[] {
   const releases = Object.keys(RELEASE_KINDS).flatMap((kind) => read(kind, z.object({ metadata: METADATA })));
   if (releases.length === 0 || pods.some(({ spec }) => spec?.nodeName)) return [];
-  return [{ ...createNote("unrendered-releases"), names: releases.map(labelOf) }];
+  return [{ ...createNote("unrendered-releases"), names: releases.map(displayNameOf) }];
 }
 
 /** Explains why files without any node cannot be imported. */

@@ -10,13 +10,19 @@ import { addVmRestriction, findVmRestriction } from "../../restrictions.ts";
 import { meetsAll, requirementsOf } from "../kubernetes-selectors.ts";
 import { drainMethodOf } from "../kubevirt-checks.ts";
 import type { Manifests } from "./manifests.ts";
-import { keyOf, namespaceOf } from "./objects.ts";
+import { namespacedKeyOf, namespaceOf } from "./objects.ts";
 import { isLive, isReady } from "./pods.ts";
-import { isInScope, QUOTA, QUOTA_ROUNDING, type QuotaManifest, usageIn } from "./quota-usage.ts";
+import {
+  isInQuotaScope,
+  podQuotaUsage,
+  QUOTA,
+  QUOTA_TOLERANCE_FACTOR,
+  type QuotaManifest,
+} from "./quota-usage.ts";
 import type { BudgetManifest, PodManifest } from "./schemas.ts";
 
 /** The exported pod of each VM that has one. */
-export type Launchers = ReadonlyMap<Vm, PodManifest>;
+export type LauncherPodsByVm = ReadonlyMap<Vm, PodManifest>;
 
 /**
  * Matches the ResourceQuota entries that can apply to any virt-launcher pod: the pod count, CPU and memory.
@@ -26,7 +32,7 @@ const OF_EVERY_POD = /^(count\/)?pods$|^((requests|limits)\.)?(cpu|memory)$/;
 export function checkLauncherLimits(
   cluster: InventoryCluster,
   manifests: Manifests,
-  launchers: Launchers,
+  launchers: LauncherPodsByVm,
 ): void {
   // If the files contain CSINodes, a kind with no objects is taken to be empty rather than missing from the
   // export. Every cluster has CSINodes, and only the full export command lists them.
@@ -65,17 +71,18 @@ function checkQuota(
   const counts = (each: PodManifest): boolean =>
     each.spec !== undefined &&
     namespaceOf(each.metadata) === vm.namespace &&
-    isInScope(quota, { spec: each.spec, raw: undefined });
+    isInQuotaScope(quota, { spec: each.spec, raw: undefined });
   if (!counts(launcher as PodManifest)) return;
   const usedOf = (resource: string): number =>
     status?.used[resource] ??
     pods.reduce(
-      (sum, each) => sum + (each.spec && isLive(each) && counts(each) ? usageIn(each.spec, resource) : 0),
+      (sum, each) =>
+        sum + (each.spec && isLive(each) && counts(each) ? podQuotaUsage(each.spec, resource) : 0),
       0,
     );
   const exceeded = Object.keys(spec.hard).find((resource) => {
-    const added = usageIn(pod, resource);
-    return added > 0 && usedOf(resource) + added > spec.hard[resource] * QUOTA_ROUNDING;
+    const added = podQuotaUsage(pod, resource);
+    return added > 0 && usedOf(resource) + added > spec.hard[resource] * QUOTA_TOLERANCE_FACTOR;
   });
   if (exceeded === undefined) return;
   if (platform !== "harvester")
@@ -93,7 +100,7 @@ function checkBudgets(
   cluster: InventoryCluster,
   manifests: Manifests,
   restarting: readonly Vm[],
-  launchers: Launchers,
+  launchers: LauncherPodsByVm,
 ): void {
   const selects = (budget: BudgetManifest, vm: Vm): boolean =>
     selectsLabels(budget, vm.namespace, launchers.get(vm)?.metadata.labels ?? vm.podLabels ?? {});
@@ -150,7 +157,7 @@ function selectsLabels(
  * covers but whose pods are not in the export.
  */
 function disruptionsAllowedBy(budget: BudgetManifest, { pods, rawOf }: Manifests, unlisted: number): number {
-  const stated = valueAt(rawOf("PodDisruptionBudget").get(keyOf(budget.metadata)), [
+  const stated = valueAt(rawOf("PodDisruptionBudget").get(namespacedKeyOf(budget.metadata)), [
     "status",
     "disruptionsAllowed",
   ]);

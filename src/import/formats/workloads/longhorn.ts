@@ -3,15 +3,20 @@
  * or lost.
  */
 import { z } from "zod";
-import type { HostReserve } from "../../../analysis/whatif/site.ts";
+import type { HostLossLimit } from "../../../analysis/whatif/site.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import type { KubernetesNode } from "../../node.ts";
 import type { Manifests } from "./manifests.ts";
-import { IDENTITY, missingOrNull, text } from "./schemas.ts";
+import { IDENTITY_FIELDS, missingOrNull, optionalText } from "./schemas.ts";
 
 const REPLICA = z.object({
-  metadata: z.object({ ...IDENTITY, deletionTimestamp: missingOrNull(z.unknown()) }),
-  spec: z.object({ volumeName: text, nodeID: text, failedAt: text, healthyAt: text }),
+  metadata: z.object({ ...IDENTITY_FIELDS, deletionTimestamp: missingOrNull(z.unknown()) }),
+  spec: z.object({
+    volumeName: optionalText,
+    nodeID: optionalText,
+    failedAt: optionalText,
+    healthyAt: optionalText,
+  }),
 });
 
 /** Returns, for each volume name, the `hosts` that have a healthy replica of that volume. */
@@ -36,12 +41,12 @@ export function replicaHostsByVolume<Host extends { readonly name: string }>(
  * Returns the limits on how many of `holders` may be drained or lost. `holders` are the hosts with replicas
  * of the volume `name`, and `subject` is the VM or pod that uses the volume.
  */
-export function replicaReserves<Host extends { readonly name: string }>(
+export function replicaHostLossLimits<Host extends { readonly name: string }>(
   subject: string,
   name: string,
   holders: readonly Host[],
   nodes: readonly KubernetesNode[],
-): HostReserve<Host>[] {
+): HostLossLimit<Host>[] {
   // Longhorn does not count a replica on a cordoned or lost node.
   const isUsable = ({ name: host }: Host): boolean =>
     !nodes.some((node) => node.name === host && (node.isCordoned || node.isNotReady));

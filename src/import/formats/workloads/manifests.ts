@@ -4,19 +4,25 @@ import type { z } from "zod";
 import { type RawMap, valueAt } from "../../../scenario/paths.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { fieldsOf, textOf } from "../../../text/json/values.ts";
-import { itemsOf, type Listing } from "../../files/listing.ts";
+import { type Listing, parseMatchingItems } from "../../files/listing.ts";
 import { addNote } from "../../notes/add.ts";
 import { manifestKindOf } from "./kinds.ts";
 import { INGRESS, type IngressManifest, SERVICE, type ServiceManifest } from "./network-schemas.ts";
-import { finderByName, keyOf, type NamedObject, type ObjectReader, type WorkloadNotes } from "./objects.ts";
+import {
+  finderByName,
+  type NamedObject,
+  namespacedKeyOf,
+  type ObjectReader,
+  type WorkloadNotes,
+} from "./objects.ts";
 import { OPERATORS } from "./operators/index.ts";
-import { ingressesOf, servicesOf, workloadOf } from "./operators/operator.ts";
+import { ingressesOf, servicesOf, statefulSetOf } from "./operators/operator.ts";
 import { noteUnreadSettings } from "./operators/unread-settings.ts";
 import {
-  BUDGET,
   type BudgetManifest,
   CLAIM,
   type ClaimManifest,
+  DISRUPTION_BUDGET,
   POD,
   type PodManifest,
   PRIORITY_CLASS,
@@ -71,7 +77,9 @@ export function manifestsIn(listings: readonly Listing[], notes: WorkloadNotes):
       return false;
     };
     const parts = listings.map((listing, i) => ({ ...listing, items: ofKind[i].get(kind) ?? [] }));
-    const all = grouped(itemsOf(parts, isReadable, schema), ({ metadata }) => keyOf(metadata));
+    const all = grouped(parseMatchingItems(parts, isReadable, schema), ({ metadata }) =>
+      namespacedKeyOf(metadata),
+    );
     const differing = all.filter(
       ([, same]) => same.length > 1 && new Set(same.map((each) => JSON.stringify(each))).size > 1,
     );
@@ -107,14 +115,14 @@ export function manifestsIn(listings: readonly Listing[], notes: WorkloadNotes):
     read,
     rawOf,
     listings,
-    operated: created.map(workloadOf),
+    operated: created.map(statefulSetOf),
     services: withCreated(read("Service", SERVICE), created.flatMap(servicesOf)),
     ingresses: withCreated(read("Ingress", INGRESS), created.flatMap(ingressesOf)),
     workloads: (["Deployment", "StatefulSet", "DaemonSet"] as const).flatMap((kind) =>
       read(kind, WORKLOAD).map((workload) => ({ ...workload, kind })),
     ),
     pods: read("Pod", POD),
-    budgets: read("PodDisruptionBudget", BUDGET),
+    budgets: read("PodDisruptionBudget", DISRUPTION_BUDGET),
     claims: read("PersistentVolumeClaim", CLAIM),
     volumes: read("PersistentVolume", VOLUME),
     storageClasses: read("StorageClass", STORAGE_CLASS),
@@ -124,5 +132,5 @@ export function manifestsIn(listings: readonly Listing[], notes: WorkloadNotes):
 
 function rawKeyOf(item: RawMap): string {
   const { name, namespace } = fieldsOf(item.metadata);
-  return keyOf({ name: textOf(name), namespace: textOf(namespace) });
+  return namespacedKeyOf({ name: textOf(name), namespace: textOf(namespace) });
 }

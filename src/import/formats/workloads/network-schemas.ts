@@ -5,18 +5,28 @@
 import { z } from "zod";
 import { LENIENT_LABELS, optionalList } from "../kubernetes.ts";
 import { LABEL_SELECTOR } from "../kubernetes-selectors.ts";
-import { anyPort, IDENTITY, METADATA, missingOrNull, text, textOrEmpty } from "./schemas.ts";
+import {
+  IDENTITY_FIELDS,
+  METADATA,
+  missingOrNull,
+  optionalText,
+  portOrZero,
+  textOrEmpty,
+} from "./schemas.ts";
 
 export const SERVICE = z.object({
-  metadata: z.object({ ...IDENTITY, ownerReferences: z.array(z.unknown()).optional().catch(undefined) }),
+  metadata: z.object({
+    ...IDENTITY_FIELDS,
+    ownerReferences: z.array(z.unknown()).optional().catch(undefined),
+  }),
   spec: missingOrNull(
     z.object({
-      type: text,
+      type: optionalText,
       selector: LENIENT_LABELS,
       ports: optionalList(
         z.object({
           name: textOrEmpty,
-          port: anyPort,
+          port: portOrZero,
           protocol: textOrEmpty,
           targetPort: z.union([z.number(), textOrEmpty]),
         }),
@@ -34,18 +44,18 @@ export const INGRESS_CLASS_KEY = "kubernetes.io/ingress.class";
 export const DEFAULT_INGRESS_KEY = "ingressclass.kubernetes.io/is-default-class";
 
 const ANNOTATED = z.object({
-  ...IDENTITY,
+  ...IDENTITY_FIELDS,
   annotations: missingOrNull(z.record(z.string(), z.union([z.boolean().transform(String), textOrEmpty]))),
 });
 const BACKEND = missingOrNull(
-  z.object({ service: missingOrNull(z.object({ name: text })), serviceName: text }),
+  z.object({ service: missingOrNull(z.object({ name: optionalText })), serviceName: optionalText }),
 );
 
 export const INGRESS = z.object({
   metadata: ANNOTATED,
   spec: missingOrNull(
     z.object({
-      ingressClassName: text,
+      ingressClassName: optionalText,
       defaultBackend: BACKEND,
       backend: BACKEND,
       rules: optionalList(
@@ -64,10 +74,12 @@ export const INGRESS = z.object({
  */
 export const CONTROLLER_CLASS = z.object({
   metadata: ANNOTATED,
-  spec: missingOrNull(z.object({ controller: text, controllerName: text, gatewayClassName: text })),
+  spec: missingOrNull(
+    z.object({ controller: optionalText, controllerName: optionalText, gatewayClassName: optionalText }),
+  ),
 });
 
-const TARGET = z.object({ ...IDENTITY, kind: text, weight: missingOrNull(z.number()) });
+const TARGET = z.object({ ...IDENTITY_FIELDS, kind: optionalText, weight: missingOrNull(z.number()) });
 
 export const GATEWAY_ROUTE = z.object({
   metadata: METADATA,
@@ -82,22 +94,24 @@ export const GATEWAY_ROUTE = z.object({
 export const OPENSHIFT_ROUTE = z.object({
   metadata: METADATA,
   spec: missingOrNull(z.object({ to: missingOrNull(TARGET), alternateBackends: optionalList(TARGET) })),
-  status: missingOrNull(z.object({ ingress: optionalList(z.object({ routerName: text })) })),
+  status: missingOrNull(z.object({ ingress: optionalList(z.object({ routerName: optionalText })) })),
 });
 
 const words = optionalList(textOrEmpty);
 
-export const WEBHOOKS = z.object({
-  apiVersion: text,
+export const WEBHOOK_CONFIGURATION = z.object({
+  apiVersion: optionalText,
   metadata: METADATA,
   webhooks: optionalList(
     z.object({
-      failurePolicy: text,
+      failurePolicy: optionalText,
       matchConditions: optionalList(z.unknown()),
       clientConfig: missingOrNull(z.object({ service: missingOrNull(METADATA) })),
       namespaceSelector: missingOrNull(LABEL_SELECTOR),
       objectSelector: missingOrNull(LABEL_SELECTOR),
-      rules: optionalList(z.object({ apiGroups: words, operations: words, resources: words, scope: text })),
+      rules: optionalList(
+        z.object({ apiGroups: words, operations: words, resources: words, scope: optionalText }),
+      ),
     }),
   ),
 });

@@ -24,7 +24,7 @@ export interface WorkloadNotes extends Pick<Inventory, "notes" | "keepsLiveState
 export type ObjectReader = <T extends NamedObject>(kind: string, schema: z.ZodType<T>) => T[];
 
 /** Adds a note about Kubernetes objects, if there are any. */
-export function noteOn<Code extends NoteCode>(
+export function addNoteOnObjects<Code extends NoteCode>(
   notes: WorkloadNotes,
   code: Code,
   objects: readonly NamedObject[],
@@ -33,7 +33,7 @@ export function noteOn<Code extends NoteCode>(
   addNote(
     notes,
     code,
-    objects.map((object) => ({ name: labelOf(object) })),
+    objects.map((object) => ({ name: displayNameOf(object) })),
     ...options,
   );
 }
@@ -42,13 +42,13 @@ export function namespaceOf({ namespace }: Partial<ObjectIdentity>): string {
   return namespace || "default";
 }
 
-export function keyOf(identity: ObjectIdentity): string {
+export function namespacedKeyOf(identity: ObjectIdentity): string {
   return `${namespaceOf(identity)}/${identity.name}`;
 }
 
 /** Returns the name of an object for a note, with its namespace if it has one. */
-export function labelOf({ metadata }: NamedObject): string {
-  return metadata.namespace ? keyOf(metadata) : metadata.name;
+export function displayNameOf({ metadata }: NamedObject): string {
+  return metadata.namespace ? namespacedKeyOf(metadata) : metadata.name;
 }
 
 /**
@@ -59,7 +59,7 @@ export function labelOf({ metadata }: NamedObject): string {
 export function finderByName<T extends NamedObject>(
   objects: readonly T[],
 ): (name: string | undefined, namespace?: string) => T[] {
-  const exact = new Map(grouped(objects, ({ metadata }) => keyOf(metadata)));
+  const exact = new Map(grouped(objects, ({ metadata }) => namespacedKeyOf(metadata)));
   const anywhere = new Map(grouped(objects, ({ metadata }) => metadata.name));
   const unplaced = new Map(
     grouped(
@@ -68,7 +68,7 @@ export function finderByName<T extends NamedObject>(
     ),
   );
   return (name = "", namespace) =>
-    exact.get(keyOf({ name, namespace })) ?? (namespace ? unplaced : anywhere).get(name) ?? [];
+    exact.get(namespacedKeyOf({ name, namespace })) ?? (namespace ? unplaced : anywhere).get(name) ?? [];
 }
 
 export function replicasOf({ spec }: WorkloadManifest): number {
@@ -88,7 +88,7 @@ const SIDECAR =
   /(exporter|fluent-?(d|bit)|filebeat|promtail|telegraf|statsd|\/vector|\/alloy|[-/]agent|otelcol|-collector|sidecar|reload(er)?|(rbac|sql)-proxy|proxyv2)(-contrib|-k8s)?([:@]|$)/;
 
 /** Returns the image of a workload's main container without its registry and tag, such as bitnami/etcd. */
-export function imageOf({ spec }: WorkloadManifest): string {
+export function mainImageOf({ spec }: WorkloadManifest): string {
   const images = spec.template.spec.containers.map(({ image }) => image);
   const [path] = (images.find((image) => !SIDECAR.test(image)) ?? images[0] ?? "").split("@");
   return path

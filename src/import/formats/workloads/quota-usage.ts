@@ -3,13 +3,13 @@
  */
 import { z } from "zod";
 import { valueAt } from "../../../scenario/paths.ts";
-import { AMOUNT, optionalList } from "../kubernetes.ts";
+import { optionalList, RESOURCE_QUANTITY } from "../kubernetes.ts";
 import { meetsAll } from "../kubernetes-selectors.ts";
 import { podLimit, podRequest } from "./requests.ts";
 import { METADATA, missingOrNull, type PodTemplateSpec } from "./schemas.ts";
 
 /** The schema of a map from resource names to quantities. A missing map becomes an empty one. */
-export const RESOURCE_AMOUNTS = missingOrNull(z.record(z.string(), AMOUNT)).transform(
+export const RESOURCE_AMOUNTS = missingOrNull(z.record(z.string(), RESOURCE_QUANTITY)).transform(
   (amounts) => amounts ?? {},
 );
 
@@ -32,17 +32,17 @@ export type QuotaManifest = z.infer<typeof QUOTA>;
 /**
  * The factor by which usage may exceed a quota, to allow for rounding errors in sums of decimal fractions.
  */
-export const QUOTA_ROUNDING = 1 + 1e-9;
+export const QUOTA_TOLERANCE_FACTOR = 1 + 1e-9;
 
 /** Returns how much a pod counts toward the quota on `resource`, such as `limits.memory`. */
-export function usageIn(pod: PodTemplateSpec, resource: string): number {
+export function podQuotaUsage(pod: PodTemplateSpec, resource: string): number {
   if (resource === "pods" || resource === "count/pods") return 1;
   const name = resource.replace(/^(requests|limits)\./, "");
   return resource.startsWith("limits.") ? podLimit(pod, name) : podRequest(pod, name);
 }
 
 /** Returns whether `quota` counts a pod. `raw` is the unparsed pod or template. */
-export function isInScope(
+export function isInQuotaScope(
   { spec }: QuotaManifest,
   { spec: pod, raw }: { readonly spec: PodTemplateSpec; readonly raw: unknown },
 ): boolean {

@@ -6,7 +6,7 @@
 import type { RealWorkload } from "../../../scenario/real-names.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import type { Manifests } from "./manifests.ts";
-import { keyOf, podLabelsOf } from "./objects.ts";
+import { namespacedKeyOf, podLabelsOf } from "./objects.ts";
 import type { WorkloadManifest } from "./schemas.ts";
 import { managingToolOf } from "./sources.ts";
 import type { WorkloadIndex } from "./workload-index.ts";
@@ -28,15 +28,15 @@ export function realWorkloadDescriber(
     }));
   });
   const budgetsOf = new Map(grouped(pairs, ({ workload }) => workload));
-  const taken = new Set(budgets.map(({ metadata }) => keyOf(metadata)));
+  const taken = new Set(budgets.map(({ metadata }) => namespacedKeyOf(metadata)));
   const budgetOf = (workload: WorkloadManifest): RealWorkload["budget"] => {
     const { metadata, spec } = workload;
     const [own, another] = budgetsOf.get(workload) ?? [];
     if (own !== undefined) return own.isShared || another ? undefined : { name: own.name, exists: true };
     if (index.selectedBy(workload, spec.selector).length > 1) return undefined;
     let { name } = metadata;
-    while (taken.has(keyOf({ ...metadata, name }))) name += "-pdb";
-    taken.add(keyOf({ ...metadata, name }));
+    while (taken.has(namespacedKeyOf({ ...metadata, name }))) name += "-pdb";
+    taken.add(namespacedKeyOf({ ...metadata, name }));
     return { name, exists: false };
   };
   return (workload) => {
@@ -47,7 +47,7 @@ export function realWorkloadDescriber(
       name: metadata.name,
       namespace: metadata.namespace || undefined,
       isManaged: workload.isDerived || workload.operated ? true : undefined,
-      source: managingToolOf(rawOf(workload.kind).get(keyOf(metadata)), podLabelsOf(workload)),
+      source: managingToolOf(rawOf(workload.kind).get(namespacedKeyOf(metadata)), podLabelsOf(workload)),
       selector: terms.length > 0 ? Object.fromEntries(terms) : undefined,
       tolerations: tolerations.map(({ key, operator, effect }) => ({ key, operator, effect })),
       spreadKeys: topologySpreadConstraints.map(({ topologyKey }) => topologyKey),

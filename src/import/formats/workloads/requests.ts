@@ -7,7 +7,7 @@ import type { PodTemplateSpec } from "./schemas.ts";
  * `template`, because live pods include injected sidecars, the defaults of a LimitRange and the overhead of a
  * RuntimeClass.
  */
-export function requestOf(
+export function replicaRequestOf(
   template: PodTemplateSpec,
   pods: readonly PodTemplateSpec[],
   resource: string,

@@ -4,8 +4,8 @@
  */
 
 import { z } from "zod";
-import { AMOUNT, LENIENT_LABELS, optionalList } from "../kubernetes.ts";
-import { LABEL_SELECTOR, NODE_TERM } from "../kubernetes-selectors.ts";
+import { LENIENT_LABELS, optionalList, RESOURCE_QUANTITY } from "../kubernetes.ts";
+import { LABEL_SELECTOR, NODE_SELECTOR_TERM } from "../kubernetes-selectors.ts";
 import { TOLERATION } from "../kubernetes-taints.ts";
 
 /** Returns the schema of a field that may be missing or null, as templates often leave fields empty. */
@@ -14,9 +14,9 @@ export function missingOrNull<T>(schema: z.ZodType<T>): z.ZodType<T | undefined>
 }
 
 /** The schema of an optional string. */
-export const text = missingOrNull(z.string());
+export const optionalText = missingOrNull(z.string());
 /** The schema of an optional Boolean. */
-export const flag = missingOrNull(z.boolean());
+export const optionalBoolean = missingOrNull(z.boolean());
 /** The schema of an optional whole number that is not negative. */
 export const optionalCount = missingOrNull(z.int32().min(0));
 const seconds = missingOrNull(z.number());
@@ -26,17 +26,17 @@ const POD_AMOUNT = missingOrNull(
   z.union([z.int32().min(0), z.string().regex(/^\d{1,9}%?$/, NOT_AN_AMOUNT)], NOT_AN_AMOUNT),
 );
 
-export const IDENTITY = {
+export const IDENTITY_FIELDS = {
   name: z.union([z.string(), z.number()], "expected a name").transform(String),
-  namespace: text,
+  namespace: optionalText,
 };
-export const METADATA = z.object(IDENTITY);
-export const LABELED_METADATA = z.object({ ...IDENTITY, labels: LENIENT_LABELS });
+export const METADATA = z.object(IDENTITY_FIELDS);
+export const LABELED_METADATA = z.object({ ...IDENTITY_FIELDS, labels: LENIENT_LABELS });
 
 const SIZE = missingOrNull(
   z
-    .object({ cpu: missingOrNull(AMOUNT), memory: missingOrNull(AMOUNT) })
-    .catchall(missingOrNull(AMOUNT).catch(undefined)),
+    .object({ cpu: missingOrNull(RESOURCE_QUANTITY), memory: missingOrNull(RESOURCE_QUANTITY) })
+    .catchall(missingOrNull(RESOURCE_QUANTITY).catch(undefined)),
 );
 export const RESOURCES = missingOrNull(z.object({ requests: SIZE, limits: SIZE }));
 const PROBE = missingOrNull(z.object({ initialDelaySeconds: seconds }));
@@ -44,13 +44,17 @@ const PROBE = missingOrNull(z.object({ initialDelaySeconds: seconds }));
 /** The schema of a string that never fails: any other value becomes the empty string. */
 export const textOrEmpty = z.string().catch("");
 /** The schema of a port number that never fails: a value that cannot be converted to a number becomes 0. */
-export const anyPort = z.coerce.number().catch(0);
+export const portOrZero = z.coerce.number().catch(0);
 const READ_ONLY = z.boolean().catch(false);
-const REFERENCE = missingOrNull(z.object({ name: textOrEmpty, key: textOrEmpty, optional: flag })).catch(
-  undefined,
-);
+const REFERENCE = missingOrNull(
+  z.object({ name: textOrEmpty, key: textOrEmpty, optional: optionalBoolean }),
+).catch(undefined);
 const MOUNTED_MAP = missingOrNull(
-  z.object({ name: textOrEmpty, optional: flag, items: optionalList(z.object({ key: textOrEmpty })) }),
+  z.object({
+    name: textOrEmpty,
+    optional: optionalBoolean,
+    items: optionalList(z.object({ key: textOrEmpty })),
+  }),
 ).catch(undefined);
 const VARIABLE = z.object({
   name: textOrEmpty,
@@ -72,12 +76,17 @@ const CONTAINER = z.object({
   env: optionalList(VARIABLE.catch(VARIABLE.parse({}))).catch([]),
   envFrom: optionalList(z.object({ configMapRef: REFERENCE, secretRef: REFERENCE })).catch([]),
   resources: RESOURCES,
-  restartPolicy: text,
+  restartPolicy: optionalText,
   readinessProbe: PROBE,
   startupProbe: PROBE,
   lifecycle: missingOrNull(z.object({ preStop: missingOrNull(z.object({})) })).catch(undefined),
   ports: optionalList(
-    z.object({ name: textOrEmpty, hostPort: optionalCount, containerPort: anyPort, protocol: textOrEmpty }),
+    z.object({
+      name: textOrEmpty,
+      hostPort: optionalCount,
+      containerPort: portOrZero,
+      protocol: textOrEmpty,
+    }),
   ),
   volumeMounts: optionalList(
     z.object({ name: textOrEmpty, mountPath: textOrEmpty, readOnly: READ_ONLY }),
@@ -108,7 +117,7 @@ const INLINE_VOLUMES = Object.fromEntries(PERSISTENT_SOURCES.map((key) => [key, 
   typeof VOLUME_SOURCE
 >;
 
-const NODE_SELECTOR = missingOrNull(z.object({ nodeSelectorTerms: optionalList(NODE_TERM) }));
+const NODE_SELECTOR = missingOrNull(z.object({ nodeSelectorTerms: optionalList(NODE_SELECTOR_TERM) }));
 
 const POD_TERM = z.object({
   topologyKey: z.string(),
@@ -139,12 +148,12 @@ export const POD_SPEC = z.object({
   resources: RESOURCES,
   overhead: SIZE,
   priority: missingOrNull(z.int32()),
-  preemptionPolicy: text,
+  preemptionPolicy: optionalText,
   tolerations: optionalList(TOLERATION),
-  nodeName: text,
-  priorityClassName: text,
-  schedulerName: text,
-  hostNetwork: flag,
+  nodeName: optionalText,
+  priorityClassName: optionalText,
+  schedulerName: optionalText,
+  hostNetwork: optionalBoolean,
   terminationGracePeriodSeconds: missingOrNull(z.coerce.number()).catch(undefined),
   nodeSelector: LENIENT_LABELS,
   affinity: missingOrNull(
@@ -186,10 +195,10 @@ export const CLAIM = z.object({
   spec: missingOrNull(
     z.object({
       accessModes: optionalList(z.string()),
-      storageClassName: text,
-      volumeName: text,
+      storageClassName: optionalText,
+      volumeName: optionalText,
       resources: missingOrNull(
-        z.object({ requests: missingOrNull(z.object({ storage: missingOrNull(AMOUNT) })) }),
+        z.object({ requests: missingOrNull(z.object({ storage: missingOrNull(RESOURCE_QUANTITY) })) }),
       ),
     }),
   ),
@@ -212,7 +221,7 @@ export const WORKLOAD = z.object({
     ),
     updateStrategy: missingOrNull(
       z.object({
-        type: text,
+        type: optionalText,
         rollingUpdate: missingOrNull(z.object({ partition: optionalCount, maxUnavailable: POD_AMOUNT })),
       }),
     ),
@@ -224,21 +233,23 @@ export const WORKLOAD = z.object({
 
 export const POD = z.object({
   metadata: z.object({
-    ...IDENTITY,
+    ...IDENTITY_FIELDS,
     labels: LENIENT_LABELS,
     deletionTimestamp: missingOrNull(z.unknown()),
-    ownerReferences: optionalList(z.object({ kind: text, name: z.string(), controller: flag })),
+    ownerReferences: optionalList(
+      z.object({ kind: optionalText, name: z.string(), controller: optionalBoolean }),
+    ),
   }),
   spec: missingOrNull(POD_SPEC),
   status: missingOrNull(
     z.object({
-      phase: text,
-      conditions: optionalList(z.object({ type: text, status: z.coerce.string() })).catch([]),
+      phase: optionalText,
+      conditions: optionalList(z.object({ type: optionalText, status: z.coerce.string() })).catch([]),
     }),
   ),
 });
 
-export const BUDGET = z.object({
+export const DISRUPTION_BUDGET = z.object({
   metadata: METADATA,
   spec: z.object({
     selector: missingOrNull(LABEL_SELECTOR),
@@ -251,12 +262,12 @@ export const BUDGET = z.object({
 const present = missingOrNull(z.object({}));
 
 export const VOLUME = z.object({
-  metadata: z.object({ ...IDENTITY, labels: LENIENT_LABELS }),
+  metadata: z.object({ ...IDENTITY_FIELDS, labels: LENIENT_LABELS }),
   spec: z.object({
     accessModes: optionalList(z.string()),
-    claimRef: missingOrNull(z.object({ name: text, namespace: text })),
+    claimRef: missingOrNull(z.object({ name: optionalText, namespace: optionalText })),
     nodeAffinity: missingOrNull(z.object({ required: NODE_SELECTOR })),
-    csi: missingOrNull(z.object({ driver: text })),
+    csi: missingOrNull(z.object({ driver: optionalText })),
     hostPath: missingOrNull(z.object({})),
     local: present,
     nfs: present,
@@ -267,10 +278,10 @@ export const DEFAULT_CLASS_ANNOTATION = "storageclass.kubernetes.io/is-default-c
 
 export const STORAGE_CLASS = z.object({
   metadata: z.object({
-    ...IDENTITY,
+    ...IDENTITY_FIELDS,
     annotations: missingOrNull(z.object({ [DEFAULT_CLASS_ANNOTATION]: missingOrNull(z.coerce.string()) })),
   }),
-  provisioner: text,
+  provisioner: optionalText,
   parameters: missingOrNull(
     z.object({ numberOfReplicas: missingOrNull(z.coerce.number().int().min(1).max(20)) }),
   ).catch(undefined),
@@ -282,14 +293,14 @@ export const STORAGE_CLASS = z.object({
 export const PRIORITY_CLASS = z.object({
   metadata: METADATA,
   value: missingOrNull(z.int32()),
-  globalDefault: flag,
-  preemptionPolicy: text,
+  globalDefault: optionalBoolean,
+  preemptionPolicy: optionalText,
 });
 
 export const AUTOSCALER = z.object({
   metadata: METADATA,
   spec: z.object({
-    scaleTargetRef: missingOrNull(z.object({ kind: text, name: IDENTITY.name })),
+    scaleTargetRef: missingOrNull(z.object({ kind: optionalText, name: IDENTITY_FIELDS.name })),
     minReplicas: optionalCount,
     minReplicaCount: optionalCount,
   }),
@@ -299,7 +310,7 @@ export type PodLabels = Readonly<Record<string, string>>;
 export type ObjectIdentity = z.infer<typeof METADATA>;
 export type PodTemplateSpec = z.infer<typeof POD_SPEC>;
 export type PodManifest = z.infer<typeof POD>;
-export type BudgetManifest = z.infer<typeof BUDGET>;
+export type BudgetManifest = z.infer<typeof DISRUPTION_BUDGET>;
 export type ClaimManifest = z.infer<typeof CLAIM>;
 export type VolumeManifest = z.infer<typeof VOLUME>;
 export type StorageClassManifest = z.infer<typeof STORAGE_CLASS>;

@@ -10,8 +10,8 @@ import { HOSTNAME_LABEL, matchesAnyTerm } from "../kubernetes-selectors.ts";
 import { labelsOfNode } from "./eligible-nodes.ts";
 import type { Manifests } from "./manifests.ts";
 import {
+  displayNameOf,
   finderByName,
-  labelOf,
   type NamedObject,
   namespaceOf,
   replicasOf,
@@ -127,7 +127,7 @@ export class ClusterVolumes {
       this.#notes,
       "volume-reach",
       scope === undefined && all.some((claim) => claim.scope === "unknown")
-        ? [{ name: labelOf(workload) }]
+        ? [{ name: displayNameOf(workload) }]
         : [],
     );
     return {
@@ -154,7 +154,7 @@ export class ClusterVolumes {
       this.#volumesByClaim
         .get(name)
         ?.find(({ spec }) => !namespace || (spec.claimRef?.namespace ?? namespace) === namespace);
-    addNote(this.#notes, "missing-claims", claim || volume ? [] : [{ name: labelOf(workload) }]);
+    addNote(this.#notes, "missing-claims", claim || volume ? [] : [{ name: displayNameOf(workload) }]);
     const className = claim?.spec?.storageClassName;
     const storageClass = this.#manifests.storageClasses.find(({ metadata }) =>
       className === undefined

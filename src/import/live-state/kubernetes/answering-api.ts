@@ -5,7 +5,7 @@
  */
 import { isReady } from "../../formats/workloads/pods.ts";
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
-import { exportedAvailability } from "../working-services.ts";
+import { upAtExportPredicate } from "../working-services.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
 /**
@@ -18,7 +18,7 @@ export function assumeApiStartsUp(
   podsOn: ReadonlyMap<string | undefined, readonly PodManifest[]>,
 ): void {
   const { draft } = cluster;
-  if (exportedAvailability(draft)({ kind: "service", index: api })) return;
+  if (upAtExportPredicate(draft)({ kind: "service", index: api })) return;
   for (const [{ name, isNotReady }, node] of cluster.nodes) {
     if (!isNotReady || !podsOn.get(name)?.every(isReady)) continue;
     // All hosts of this name are corrected, because the model has a KubeVirt node twice: as a node and as a

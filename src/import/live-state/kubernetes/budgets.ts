@@ -2,7 +2,7 @@
  * Gives each pod the disruption budgets that select it now. A budget requires as many ready pods as its own
  * status says, or else as the disruption controller would compute (pkg/controller/disruption).
  */
-import type { SiteBudget } from "../../../analysis/whatif/site.ts";
+import type { SiteDisruptionBudget } from "../../../analysis/whatif/site.ts";
 import type { DisruptionBudget } from "../../../model/kubernetes.ts";
 import { valueAt } from "../../../scenario/paths.ts";
 import { sumBy } from "../../../statistics/sum.ts";
@@ -10,14 +10,14 @@ import { grouped } from "../../../text/format/grouped.ts";
 import { fieldsOf, itemsOf, type JsonFields, textOf } from "../../../text/json/values.ts";
 import { forDisplay } from "../../files/table.ts";
 import { meetsAll, requirementsOf } from "../../formats/kubernetes-selectors.ts";
-import { keyOf, namespaceOf, replicasOf } from "../../formats/workloads/objects.ts";
+import { namespacedKeyOf, namespaceOf, replicasOf } from "../../formats/workloads/objects.ts";
 import { controllerOf, isReady } from "../../formats/workloads/pods.ts";
 import type { BudgetManifest, PodManifest } from "../../formats/workloads/schemas.ts";
 import { type LiveBudget, type LiveCluster, type LivePod, withVariants } from "./live-cluster.ts";
 import { addOsdBudget, isOsdBudget } from "./rook.ts";
 
 /** A budget that allows no eviction at all. */
-export const NO_EVICTION: DisruptionBudget = { minAvailable: Infinity, alwaysEvictsUnready: false };
+export const NO_EVICTION_BUDGET: DisruptionBudget = { minAvailable: Infinity, alwaysEvictsUnready: false };
 
 /**
  * Applies the cluster's PodDisruptionBudgets to the pods that they select. Returns each budget with those
@@ -50,7 +50,7 @@ export function addBudgets(cluster: LiveCluster): LiveBudget[] {
     // A pod that several budgets select cannot be evicted. For any other pod, the budget from the estate is
     // cleared, unless an operator manages the pod. The budget that such an operator is known to create is
     // still assumed if the exports have none.
-    if (count > 1) cluster.vary(live, { workload: { budget: NO_EVICTION } });
+    if (count > 1) cluster.vary(live, { workload: { budget: NO_EVICTION_BUDGET } });
     else if (!live.workload.operated) cluster.vary(live, { workload: { budget: undefined } });
   }
   // The pods of an operator-managed database are exempt from budgets. The operator moves the primary role off
@@ -94,8 +94,8 @@ function addBudget(
   };
   const budget = failure || isStale ? { ...byPods, minAvailable: Infinity } : byPods;
   const whyStale = isCurrent ? "its status allows no disruption" : "its status is older than its last change";
-  const described: SiteBudget = {
-    name: keyOf(manifest.metadata),
+  const described: SiteDisruptionBudget = {
+    name: namespacedKeyOf(manifest.metadata),
     refusal: failure ?? (isStale ? whyStale : undefined),
   };
   for (const live of governed) cluster.vary(live, { workload: { budget } });
@@ -108,7 +108,7 @@ function addBudget(
   return { manifest, pods, desired };
 }
 
-function addToBudgetsOf(cluster: LiveCluster, live: LivePod, budget: SiteBudget): void {
+function addToBudgetsOf(cluster: LiveCluster, live: LivePod, budget: SiteDisruptionBudget): void {
   cluster.describe(live, { budgets: [...(cluster.draft.instances[live.replica]?.budgets ?? []), budget] });
 }
 

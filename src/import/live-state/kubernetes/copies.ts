@@ -3,7 +3,7 @@
  * recorded as an assumption, so that an outage that depends on them is reported as unknown.
  */
 import type { LiveSite } from "../../../analysis/whatif/site.ts";
-import { hasCopiesOnHosts, withCopiesElsewhere } from "../storage.ts";
+import { copiesOnHostsPredicate, withNeverFailingStorage } from "../storage.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
 /**
@@ -11,9 +11,9 @@ import type { LiveCluster } from "./live-cluster.ts";
  * unnecessary if all replicas are exported.
  */
 export function addDataReplicaAssumption({ draft, index, pods, missingInputs }: LiveCluster): void {
-  const isOnNodes = hasCopiesOnHosts(draft.model, index);
+  const isOnNodes = copiesOnHostsPredicate(draft.model, index);
   if (!draft.model.groups.some(isOnNodes)) return;
-  const lift = (site: LiveSite): LiveSite => withCopiesElsewhere(site, isOnNodes);
+  const lift = (site: LiveSite): LiveSite => withNeverFailingStorage(site, isOnNodes);
   const hasCeph = pods.some(({ imported }) => imported.volume?.onNodes?.software === "ceph");
   const unless = "other nodes hold enough copies of the volumes, which the exports do not show";
   if (hasCeph || missingInputs.has("replicas")) draft.assumptions.push({ check: "services", unless, lift });

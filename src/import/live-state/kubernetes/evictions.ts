@@ -3,11 +3,11 @@ import { valueAt } from "../../../scenario/paths.ts";
 import { fieldsOf, itemsOf, textOf } from "../../../text/json/values.ts";
 import { forDisplay } from "../../files/table.ts";
 import { exactLabelRequirements, meetsAll, requirementsOf } from "../../formats/kubernetes-selectors.ts";
-import { keyOf, namespaceOf } from "../../formats/workloads/objects.ts";
+import { namespacedKeyOf, namespaceOf } from "../../formats/workloads/objects.ts";
 import { type RequiredWebhook, requiredWebhooks } from "../../formats/workloads/paths/webhooks.ts";
 import { hasFinished, isReady } from "../../formats/workloads/pods.ts";
 import type { ObjectIdentity, PodLabels, PodManifest } from "../../formats/workloads/schemas.ts";
-import { NO_EVICTION } from "./budgets.ts";
+import { NO_EVICTION_BUDGET } from "./budgets.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
 
 /** The finalizer of a Job's pods. It does not block a drain, because the controller manager removes it. */
@@ -34,7 +34,9 @@ function checkFinalizers(cluster: LiveCluster, pod: PodManifest, live: LivePod |
   const finalizer = finalizers.find((name) => name !== JOB_FINALIZER);
   const host = cluster.hostOf(pod.spec?.nodeName);
   if (finalizer === undefined || host === undefined) return;
-  const subject = live ? `A pod of ${live.imported.label}` : `The finished pod ${keyOf(pod.metadata)}`;
+  const subject = live
+    ? `A pod of ${live.imported.label}`
+    : `The finished pod ${namespacedKeyOf(pod.metadata)}`;
   const text = `${subject} has the finalizer ${forDisplay(textOf(finalizer))}, and the drain waits until a controller removes it.`;
   if (live) cluster.doubt([live], "evictions", text, MAY_BLOCK);
   else if (hasFinished(pod))
@@ -64,7 +66,7 @@ function checkWebhook(cluster: LiveCluster, webhook: RequiredWebhook): void {
     for (const live of pods) {
       const messageSuffix = `cannot be evicted, because the webhook ${metadata.name} has no ready pod`;
       cluster.describe(live, { noEviction: { check: "evictions", messageSuffix } });
-      cluster.vary(live, { workload: { budget: NO_EVICTION } });
+      cluster.vary(live, { workload: { budget: NO_EVICTION_BUDGET } });
     }
 }
 
@@ -88,7 +90,9 @@ function guardedBy(cluster: LiveCluster, { objectSelector, namespaceSelector }: 
 }
 
 function serversOf({ manifests, pods }: LiveCluster, identity: ObjectIdentity): LivePod[] {
-  const service = manifests.services.find(({ metadata }) => keyOf(metadata) === keyOf(identity));
+  const service = manifests.services.find(
+    ({ metadata }) => namespacedKeyOf(metadata) === namespacedKeyOf(identity),
+  );
   const selector = exactLabelRequirements(service?.spec?.selector ?? {});
   if (selector.length === 0) return [];
   return pods.filter(

@@ -17,7 +17,7 @@ export interface UndecidedField {
  * The classification of the fields of one Kubernetes API type. Each field is listed under exactly one of the
  * properties below.
  */
-export interface TypeFields {
+export interface FieldClassification {
   readonly simulated?: string;
   /**
    * Maps each field that holds an object to the name of the type under which that object's fields are
@@ -48,7 +48,7 @@ export function splitFieldList(list = ""): string[] {
   return list.split(/\s+/).filter(Boolean);
 }
 
-export const KUBERNETES_FIELDS: Readonly<Record<string, TypeFields>> = {
+export const KUBERNETES_FIELDS: Readonly<Record<string, FieldClassification>> = {
   PodSpec: {
     simulated: `activeDeadlineSeconds hostIPC hostNetwork hostPID hostUsers nodeName nodeSelector os overhead
       preemptionPolicy priority priorityClassName restartPolicy securityContext terminationGracePeriodSeconds`,

@@ -7,7 +7,7 @@ import { valueAt } from "../../../scenario/paths.ts";
 import { optionalList } from "../../formats/kubernetes.ts";
 import { finderByName } from "../../formats/workloads/objects.ts";
 import { controllerOf } from "../../formats/workloads/pods.ts";
-import { METADATA, missingOrNull, optionalCount, text } from "../../formats/workloads/schemas.ts";
+import { METADATA, missingOrNull, optionalCount, optionalText } from "../../formats/workloads/schemas.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
 
 const DEFAULT_BACKOFF_LIMIT = 6;
@@ -15,8 +15,8 @@ const INDEX_FAILURES = "batch.kubernetes.io/job-index-failure-count";
 
 const RULE = z.object({
   action: z.string(),
-  onPodConditions: optionalList(z.object({ type: text })),
-  onExitCodes: missingOrNull(z.object({ operator: text, values: optionalList(z.number()) })),
+  onPodConditions: optionalList(z.object({ type: optionalText })),
+  onExitCodes: missingOrNull(z.object({ operator: optionalText, values: optionalList(z.number()) })),
 });
 const JOB = z.object({
   metadata: METADATA,

@@ -6,11 +6,11 @@ import type { Manifests } from "../../formats/workloads/manifests.ts";
 import { namespaceOf } from "../../formats/workloads/objects.ts";
 import { RESOURCE_AMOUNTS } from "../../formats/workloads/quota-usage.ts";
 import { podLimit, podRequest } from "../../formats/workloads/requests.ts";
-import { METADATA, type PodTemplateSpec, text } from "../../formats/workloads/schemas.ts";
+import { METADATA, optionalText, type PodTemplateSpec } from "../../formats/workloads/schemas.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
 const LIMIT = z.object({
-  type: text,
+  type: optionalText,
   min: RESOURCE_AMOUNTS,
   max: RESOURCE_AMOUNTS,
   maxLimitRequestRatio: RESOURCE_AMOUNTS,

@@ -1,11 +1,11 @@
 /** A Kubernetes cluster whose nodes and pods are being given their live state. */
-import type { CheckedFact, LiveSite, SiteGap, SiteInstance } from "../../../analysis/whatif/site.ts";
+import type { InstanceCheckFinding, LiveSite, SiteGap, SiteInstance } from "../../../analysis/whatif/site.ts";
 import type { CheckName } from "../../../catalog/checks/index.ts";
 import type { Instance, ReplicaVariant } from "../../../model/instances.ts";
 import type { RawMap } from "../../../scenario/paths.ts";
 import type { InventoryWorkload } from "../../applications.ts";
 import type { Manifests } from "../../formats/workloads/manifests.ts";
-import { keyOf, type NamedObject } from "../../formats/workloads/objects.ts";
+import { type NamedObject, namespacedKeyOf } from "../../formats/workloads/objects.ts";
 import type {
   BudgetManifest,
   PodLabels,
@@ -18,7 +18,7 @@ import type { KubernetesNode } from "../../node.ts";
 import type { SiteDraft } from "../draft.ts";
 
 /** The pod that a controller would create in the place of a live one, after admission has changed it. */
-export interface Successor {
+export interface SuccessorPod {
   readonly spec: PodTemplateSpec;
   /** The unparsed pod or template that `spec` mainly comes from. */
   readonly raw: unknown;
@@ -40,7 +40,7 @@ export interface LivePod {
   readonly replica: number;
   /** The index in the model of the node that the pod is bound to. */
   readonly node: number | undefined;
-  readonly successor: Successor;
+  readonly successor: SuccessorPod;
 }
 
 /** An exported budget with the pods that it selects. */
@@ -89,7 +89,7 @@ export class LiveCluster {
   }
 
   rawOf(kind: string, { metadata }: NamedObject): RawMap | undefined {
-    return this.manifests.rawOf(kind).get(keyOf(metadata));
+    return this.manifests.rawOf(kind).get(namespacedKeyOf(metadata));
   }
 
   namespaceNamed(name: string): RawMap | undefined {
@@ -132,7 +132,7 @@ export class LiveCluster {
    * Records that `pod` gets no successor once it is deleted, with `fact` as the reason. If several checks do
    * so, the first reason is kept.
    */
-  refuseSuccessor(pod: LivePod, fact: CheckedFact): void {
+  refuseSuccessor(pod: LivePod, fact: InstanceCheckFinding): void {
     if (this.draft.instances[pod.replica]?.noSuccessor !== undefined) return;
     this.describe(pod, { noSuccessor: fact });
     this.vary(pod, { workload: { allowed: new Uint8Array(this.draft.model.hosts.length) } });

@@ -2,10 +2,10 @@
  * Models how Longhorn affects drains. Longhorn keeps the disruption budget of a node's instance manager while
  * that node has the last healthy replica of a volume, and otherwise deletes the budget during a drain.
  */
-import type { HostReserve } from "../../../analysis/whatif/site.ts";
+import type { HostLossLimit } from "../../../analysis/whatif/site.ts";
 import { valueAt } from "../../../scenario/paths.ts";
-import { replicaHostsByVolume, replicaReserves } from "../../formats/workloads/longhorn.ts";
-import { keyOf } from "../../formats/workloads/objects.ts";
+import { replicaHostLossLimits, replicaHostsByVolume } from "../../formats/workloads/longhorn.ts";
+import { namespacedKeyOf } from "../../formats/workloads/objects.ts";
 import { controllerOf } from "../../formats/workloads/pods.ts";
 import type { ClaimFacts } from "../../formats/workloads/volumes.ts";
 import type { KubernetesNode } from "../../node.ts";
@@ -34,13 +34,13 @@ export function checkLonghorn(cluster: LiveCluster, hasVms: boolean): void {
   const userOf = new Map(
     cluster.pods.flatMap(({ pod }) =>
       [...cluster.claimsOf(pod).keys()].map((name) => [
-        keyOf({ ...pod.metadata, name }),
-        keyOf(pod.metadata),
+        namespacedKeyOf({ ...pod.metadata, name }),
+        namespacedKeyOf(pod.metadata),
       ]),
     ),
   );
   for (const { metadata } of manifests.claims) {
-    const user = userOf.get(keyOf(metadata));
+    const user = userOf.get(namespacedKeyOf(metadata));
     const claim = cluster.claimOf({ metadata }, metadata.name);
     const isCovered = hasVms && user === undefined;
     if (claim.onNodes?.software !== "longhorn" || isCovered || (claim.volumeName ?? user) === undefined)
@@ -49,8 +49,8 @@ export function checkLonghorn(cluster: LiveCluster, hasVms: boolean): void {
     if (holders === undefined) cluster.missingInputs.add("replicas");
     const subject = user ?? `The namespace ${metadata.namespace ?? "default"}`;
     const reserves = holders
-      ? replicaReserves(subject, metadata.name, holders, nodes)
-      : assumedReserves(cluster, `The volume ${keyOf(metadata)}`, claim, storageNodes);
+      ? replicaHostLossLimits(subject, metadata.name, holders, nodes)
+      : assumedReserves(cluster, `The volume ${namespacedKeyOf(metadata)}`, claim, storageNodes);
     // A volume that no pod uses cannot interrupt a workload, but it can still block a drain.
     for (const reserve of reserves.filter(({ step }) => user !== undefined || step === "drain"))
       draft.reserves.push({
@@ -69,7 +69,7 @@ function assumedReserves(
   subject: string,
   { volumeName = "", onNodes, nodes: reach = [] }: ClaimFacts,
   nodes: readonly KubernetesNode[],
-): HostReserve<KubernetesNode>[] {
+): HostLossLimit<KubernetesNode>[] {
   const volume = cluster.rawOf("PersistentVolume", { metadata: { name: volumeName, namespace: undefined } });
   const stated = Number(valueAt(volume, ["spec", "csi", "volumeAttributes", "numberOfReplicas"]));
   const copies = stated || (onNodes?.copies ?? DEFAULT_COPIES);

@@ -6,7 +6,7 @@ import { grouped } from "../../../text/format/grouped.ts";
 import { exactLabelRequirements, meetsAll } from "../../formats/kubernetes-selectors.ts";
 import type { Manifests } from "../../formats/workloads/manifests.ts";
 import { CONFIG_MAP } from "../../formats/workloads/network-schemas.ts";
-import { keyOf, namespaceOf } from "../../formats/workloads/objects.ts";
+import { namespacedKeyOf, namespaceOf } from "../../formats/workloads/objects.ts";
 import type { PodTemplateSpec } from "../../formats/workloads/schemas.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
 
@@ -35,7 +35,7 @@ function narrowServices({ services }: Manifests, podsIn: PodsByNamespace): SiteG
     const workload = selected[0]?.workload;
     const isNarrow = pods.some((each) => each.workload === workload && !selected.includes(each));
     if (!isNarrow || workload.operated) return [];
-    const text = `The Service ${keyOf(metadata)} loses all pods that it selects, and the exports do not say whether another replica takes over.`;
+    const text = `The Service ${namespacedKeyOf(metadata)} loses all pods that it selects, and the exports do not say whether another replica takes over.`;
     return { ...gapOn(selected, "services", text), needsAll: true, mayBlock: false };
   });
 }
@@ -51,7 +51,7 @@ function sharedClaims({ claims }: Manifests, podsIn: PodsByNamespace): SiteGap[]
       : gapOn(
           users,
           "disks",
-          `${users.length} pods share the ReadWriteOnce claim ${keyOf(metadata)}, so their successors may be unable to attach it.`,
+          `${users.length} pods share the ReadWriteOnce claim ${namespacedKeyOf(metadata)}, so their successors may be unable to attach it.`,
         );
   });
 }
@@ -71,7 +71,7 @@ function missingConfigMaps({ read }: Manifests, podsIn: PodsByNamespace): SiteGa
             gapOn(
               [each],
               "revisions",
-              `New pods of ${keyOf(each.workload.metadata)} cannot start without the ConfigMap ${name}, which is not in the exports.`,
+              `New pods of ${namespacedKeyOf(each.workload.metadata)} cannot start without the ConfigMap ${name}, which is not in the exports.`,
             ),
           ),
       );

@@ -1,17 +1,23 @@
 /** Gives the nodes of a Kubernetes cluster their live state and their free capacity. */
 
-import { POD_SLOT } from "../../../analysis/whatif/site.ts";
+import { POD_SLOT_RESOURCE } from "../../../analysis/whatif/site.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { TAINT_EFFECTS } from "../../formats/kubernetes-taints.ts";
 import { labelsOfNode } from "../../formats/workloads/eligible-nodes.ts";
-import { imageOf, keyOf } from "../../formats/workloads/objects.ts";
+import { mainImageOf, namespacedKeyOf } from "../../formats/workloads/objects.ts";
 import { controllerOf, hasFinished, isPodOfVm } from "../../formats/workloads/pods.ts";
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
 import type { KubernetesNode } from "../../node.ts";
 import { attachLimitsOf } from "./claims.ts";
 import type { LiveCluster } from "./live-cluster.ts";
-import { ATTACHMENT_PREFIX, HOST_PORT_PREFIX, type PodRequests, requestsIn, requestsOf } from "./requests.ts";
+import {
+  ATTACHMENT_PREFIX,
+  HOST_PORT_PREFIX,
+  type PodRequests,
+  requestsOf,
+  requestsOfReplicaSize,
+} from "./requests.ts";
 
 /** Matches the taints by which the kubelet or an autoscaler keeps new pods off a node. */
 const CLOSING_TAINT =
@@ -20,7 +26,7 @@ const CLOSING_TAINT =
 export function addNodes(cluster: LiveCluster): void {
   const { draft, manifests, pods } = cluster;
   const modeled = new Map(
-    pods.map(({ pod, replica }) => [pod, requestsIn(draft.model.instances[replica].variant)]),
+    pods.map(({ pod, replica }) => [pod, requestsOfReplicaSize(draft.model.instances[replica].variant)]),
   );
   const resources = new Set([...modeled.values()].flatMap((requests) => [...requests.keys()]));
   const unfinished = manifests.pods.filter((pod) => !hasFinished(pod));
@@ -66,7 +72,7 @@ function offersOf(
   const unstated = new Map([
     ["cpu", cores],
     ["memory", memory],
-    [POD_SLOT, draft.model.clusters[index].placement.maxPerHost],
+    [POD_SLOT_RESOURCE, draft.model.clusters[index].placement.maxPerHost],
   ]);
   return (resource) =>
     resource.startsWith(ATTACHMENT_PREFIX)
@@ -122,7 +128,7 @@ function checkUnmodeled(
     const why = pod.metadata.deletionTimestamp
       ? "is terminating, and may be stuck"
       : "is not simulated, as happens while its workload is scaled down";
-    draft.gaps.push({ text: `The pod ${keyOf(pod.metadata)} ${why}.`, hosts: [host] });
+    draft.gaps.push({ text: `The pod ${namespacedKeyOf(pod.metadata)} ${why}.`, hosts: [host] });
   }
 }
 
@@ -135,7 +141,7 @@ export function autoscalerOf({ nodes, pods }: LiveCluster): string | undefined {
     [...nodes.keys()].some(({ labels }) => Object.keys(labels).some((key) => key.startsWith("karpenter.sh/")))
   )
     return "Karpenter";
-  return pods.some(({ workload }) => imageOf(workload).endsWith("cluster-autoscaler"))
+  return pods.some(({ workload }) => mainImageOf(workload).endsWith("cluster-autoscaler"))
     ? "The cluster autoscaler"
     : undefined;
 }

@@ -1,16 +1,16 @@
 /** Finds the pods whose replacements a ResourceQuota would reject (pkg/quota/v1/evaluator/core/pods.go). */
 import { sumBy } from "../../../statistics/sum.ts";
 import { grouped } from "../../../text/format/grouped.ts";
-import { labelOf, namespaceOf, replicasOf } from "../../formats/workloads/objects.ts";
+import { displayNameOf, namespaceOf, replicasOf } from "../../formats/workloads/objects.ts";
 import {
-  isInScope,
+  isInQuotaScope,
+  podQuotaUsage,
   QUOTA,
-  QUOTA_ROUNDING,
+  QUOTA_TOLERANCE_FACTOR,
   type QuotaManifest,
-  usageIn,
 } from "../../formats/workloads/quota-usage.ts";
 import type { PodTemplateSpec } from "../../formats/workloads/schemas.ts";
-import type { LiveCluster, LivePod, Successor } from "./live-cluster.ts";
+import type { LiveCluster, LivePod, SuccessorPod } from "./live-cluster.ts";
 
 export function checkQuotas(cluster: LiveCluster): void {
   cluster.requireKind("quotas", "ResourceQuota");
@@ -18,9 +18,11 @@ export function checkQuotas(cluster: LiveCluster): void {
   const waitingIn = new Map(grouped(missingPodsOf(cluster), ({ namespace }) => namespace));
   for (const quota of cluster.manifests.read("ResourceQuota", QUOTA)) {
     const pods = (podsIn.get(namespaceOf(quota.metadata)) ?? []).filter((live) =>
-      isInScope(quota, live.successor),
+      isInQuotaScope(quota, live.successor),
     );
-    const waiting = (waitingIn.get(namespaceOf(quota.metadata)) ?? []).filter((pod) => isInScope(quota, pod));
+    const waiting = (waitingIn.get(namespaceOf(quota.metadata)) ?? []).filter((pod) =>
+      isInQuotaScope(quota, pod),
+    );
     for (const resource of Object.keys(quota.spec.hard))
       checkResource(cluster, quota, resource, pods, waiting);
   }
@@ -29,7 +31,7 @@ export function checkQuotas(cluster: LiveCluster): void {
 /**
  * A pod that its controller wants but has not been able to create yet. `label` is the name of its workload.
  */
-interface MissingPod extends Pick<Successor, "spec" | "raw"> {
+interface MissingPod extends Pick<SuccessorPod, "spec" | "raw"> {
   readonly label: string;
   readonly namespace: string;
 }
@@ -37,7 +39,7 @@ interface MissingPod extends Pick<Successor, "spec" | "raw"> {
 function missingPodsOf({ manifests, pods }: LiveCluster): MissingPod[] {
   const podsOf = new Map(grouped(pods, ({ imported }) => imported.label));
   return manifests.workloads.flatMap((workload) => {
-    const label = labelOf(workload);
+    const label = displayNameOf(workload);
     const own = podsOf.get(label) ?? [];
     if (workload.kind === "DaemonSet" || own.length >= replicasOf(workload)) return [];
     const { spec = workload.spec.template.spec, raw } = own.at(0)?.successor ?? {};
@@ -58,7 +60,7 @@ function checkResource(
 ): void {
   const refused = `gets no successor, because the quota ${quota.metadata.name}`;
   const usageOf = ({ pod, successor }: LivePod): number =>
-    usageIn(pod.spec?.containers.length ? pod.spec : successor.spec, resource);
+    podQuotaUsage(pod.spec?.containers.length ? pod.spec : successor.spec, resource);
   const movable = pods.filter(({ workload }) => workload.kind !== "DaemonSet");
   for (const live of movable.filter(({ successor }) => omits(successor.spec, resource)))
     cluster.refuseSuccessor(live, {
@@ -68,11 +70,11 @@ function checkResource(
   const users = new Map(
     movable.map((live) => [
       live.replica,
-      { exported: usageOf(live), later: usageIn(live.successor.spec, resource) },
+      { exported: usageOf(live), later: podQuotaUsage(live.successor.spec, resource) },
     ]),
   );
   const usedByOthers = (quota.status?.used[resource] ?? sumBy(pods, usageOf)) - sumBy(movable, usageOf);
-  const limit = quota.spec.hard[resource] * QUOTA_ROUNDING - usedByOthers;
+  const limit = quota.spec.hard[resource] * QUOTA_TOLERANCE_FACTOR - usedByOthers;
   // A quota that has room for any mix of old and new pods needs no simulation.
   if (sumBy([...users.values()], ({ exported, later }) => Math.max(exported, later)) > limit)
     cluster.draft.quotas.push({
@@ -81,7 +83,7 @@ function checkResource(
       messageSuffix: `${refused} has reached its limit on ${resource}`,
     });
   const free = Math.max(0, limit - sumBy(movable, usageOf));
-  for (const { label } of waiting.filter(({ spec }) => usageIn(spec, resource) > free)) {
+  for (const { label } of waiting.filter(({ spec }) => podQuotaUsage(spec, resource) > free)) {
     const rivals = movable.filter((live) => live.imported.label !== label && usageOf(live) > 0);
     const text = `${label} waits for room in the quota ${quota.metadata.name}, and may take what a deleted pod frees.`;
     cluster.doubt(rivals, "quotas", text);

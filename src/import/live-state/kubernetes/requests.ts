@@ -2,7 +2,7 @@
  * Expresses everything that a pod occupies on its node as resource requests, including host ports and
  * attached volumes.
  */
-import { POD_SLOT } from "../../../analysis/whatif/site.ts";
+import { POD_SLOT_RESOURCE } from "../../../analysis/whatif/site.ts";
 import type { ReplicaVariant } from "../../../model/instances.ts";
 import { otherRequests, podRequest } from "../../formats/workloads/requests.ts";
 import type { PodManifest, PodTemplateSpec } from "../../formats/workloads/schemas.ts";
@@ -30,7 +30,7 @@ export function requestsOf(cluster: LiveCluster, spec: PodTemplateSpec, pod: Pod
     ...["cpu", "memory"].map((name) => [name, podRequest(spec, name)] as const),
     ...otherRequests(spec),
     ...hostPortsOf(spec).map((port) => [HOST_PORT_PREFIX + port, 1] as const),
-    [POD_SLOT, 1],
+    [POD_SLOT_RESOURCE, 1],
   ]);
   if (cluster.manifests.rawOf("CSINode").size > 0)
     for (const { csiDriver } of cluster.claimsOf(pod).values())
@@ -49,7 +49,7 @@ function hostPortsOf({ containers, initContainers, hostNetwork }: PodTemplateSpe
 }
 
 /** Converts a pod's requests to the size of a replica in the model. */
-export function sizeOf(requests: PodRequests): ReplicaVariant {
+export function replicaSizeOfRequests(requests: PodRequests): ReplicaVariant {
   const { cpu, memory, ...others } = Object.fromEntries(requests);
   return {
     reservedCpu: cpu,
@@ -59,7 +59,7 @@ export function sizeOf(requests: PodRequests): ReplicaVariant {
 }
 
 /** The inverse of {@link sizeOf}. */
-export function requestsIn({
+export function requestsOfReplicaSize({
   reservedCpu = 0,
   reservedMemory = 0,
   workload,

@@ -6,7 +6,7 @@ import { grouped } from "../../../text/format/grouped.ts";
 import { fieldsOf, itemsOf, textOf } from "../../../text/json/values.ts";
 import { forDisplay } from "../../files/table.ts";
 import type { RunningWorkload } from "../../formats/workloads/controllers.ts";
-import { keyOf } from "../../formats/workloads/objects.ts";
+import { namespacedKeyOf } from "../../formats/workloads/objects.ts";
 import { isReady } from "../../formats/workloads/pods.ts";
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
@@ -82,7 +82,7 @@ export function checkRevisions(cluster: LiveCluster): void {
         cluster.doubt(
           [live],
           "revisions",
-          `${keyOf(live.pod.metadata)} ${gets}, which has no ready pod yet.`,
+          `${namespacedKeyOf(live.pod.metadata)} ${gets}, which has no ready pod yet.`,
         );
     }
   }

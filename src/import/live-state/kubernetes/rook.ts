@@ -5,7 +5,7 @@
 import type { ReplicaVariant } from "../../../model/instances.ts";
 import type { Part } from "../../../model/services.ts";
 import { grouped } from "../../../text/format/grouped.ts";
-import { keyOf } from "../../formats/workloads/objects.ts";
+import { namespacedKeyOf } from "../../formats/workloads/objects.ts";
 import type { BudgetManifest } from "../../formats/workloads/schemas.ts";
 import { type LiveBudget, type LiveCluster, type LivePod, withVariants } from "./live-cluster.ts";
 
@@ -82,7 +82,7 @@ export function joinRookServices(
     // Ceph monitor can use any of them.
     for (const service of pods.flatMap(servicesOf))
       draft.model.services[service] = { ...draft.model.services[service], terms };
-    const name = keyOf(manifest.metadata).replace(/-pdb$/, "");
+    const name = namespacedKeyOf(manifest.metadata).replace(/-pdb$/, "");
     hide(pods, name);
     draft.services.set(draft.defineService(name, terms), name);
   }

@@ -6,7 +6,7 @@ import type { Part } from "../../../model/services.ts";
 import { transitiveDependencies } from "../../../model/structure/terms.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { exactLabelRequirements, meetsAll } from "../../formats/kubernetes-selectors.ts";
-import { keyOf, namespaceOf } from "../../formats/workloads/objects.ts";
+import { namespacedKeyOf, namespaceOf } from "../../formats/workloads/objects.ts";
 import { controllerOf, hasFinished, isReady, readinessOf } from "../../formats/workloads/pods.ts";
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
 import { carriesRequests } from "../../formats/workloads/software.ts";
@@ -50,7 +50,7 @@ export function addStaticPods(cluster: LiveCluster): void {
     else addProgram(cluster, management, name, byNode);
     for (const pod of same.filter((each) => isReady(each) && readinessOf(each) === undefined))
       draft.gaps.push({
-        text: `The exports do not say whether ${keyOf(pod.metadata)} is ready.`,
+        text: `The exports do not say whether ${namespacedKeyOf(pod.metadata)} is ready.`,
         check: "quorum",
         hosts: same.flatMap(({ spec }) => cluster.hostOf(spec?.nodeName) ?? []),
         mayBlock: false,
@@ -80,7 +80,7 @@ export function addStaticServices(cluster: LiveCluster): void {
     const parts = pods.map(
       (pod): Part => ({ kind: "host", index: cluster.hostOf(pod.spec?.nodeName) as number }),
     );
-    draft.services.set(draft.defineService(metadata.name, [{ need: 1, parts }]), keyOf(metadata));
+    draft.services.set(draft.defineService(metadata.name, [{ need: 1, parts }]), namespacedKeyOf(metadata));
   }
 }
 
@@ -138,7 +138,7 @@ function addMembers(cluster: LiveCluster, api: number, pods: StaticPods): void {
       return brokenPart(
         cluster,
         pod
-          ? `${keyOf(pod.metadata)} is not ready.`
+          ? `${namespacedKeyOf(pod.metadata)} is not ready.`
           : `${node.name} has no etcd pod, so its member is taken to be down.`,
       );
     });
@@ -161,7 +161,7 @@ function addProgram(cluster: LiveCluster, api: number, name: string, pods: Stati
   const parts = [...cluster.nodes].flatMap(([node, host]): Part | [] => {
     const pod = pods.get(node.name);
     if (pod === undefined) return [];
-    if (!isWorking(node)) return brokenPart(cluster, `${keyOf(pod.metadata)} is not ready.`);
+    if (!isWorking(node)) return brokenPart(cluster, `${namespacedKeyOf(pod.metadata)} is not ready.`);
     // The API must not depend on the virtual nodes of its own cluster, so it depends on their VMs instead.
     const vm = draft.model.hosts[host].nestedIn;
     return vm === undefined ? { kind: "host", index: host } : { kind: "instance", index: vm };

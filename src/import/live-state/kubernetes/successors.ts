@@ -8,7 +8,7 @@ import type { RunningWorkload } from "../../formats/workloads/controllers.ts";
 import { namespaceOf } from "../../formats/workloads/objects.ts";
 import type { PodManifest, PodTemplateSpec } from "../../formats/workloads/schemas.ts";
 import { type ContainerSize, defaultSizeOf, type LimitRangesByNamespace } from "./limit-ranges.ts";
-import type { LiveCluster, Successor } from "./live-cluster.ts";
+import type { LiveCluster, SuccessorPod } from "./live-cluster.ts";
 import { nextRevisionOf } from "./revisions.ts";
 
 type PodContainer = PodTemplateSpec["containers"][number];
@@ -18,7 +18,7 @@ export function successorOf(
   pod: PodManifest,
   running: RunningWorkload,
   limitRanges: LimitRangesByNamespace,
-): Successor {
+): SuccessorPod {
   const { workload } = running;
   const template = workload.spec.template.spec;
   const { example, isOfTemplate } = nextRevisionOf(cluster, pod, running);

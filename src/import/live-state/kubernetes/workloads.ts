@@ -10,12 +10,12 @@ import { fieldsOf, itemsOf } from "../../../text/json/values.ts";
 import type { InventoryWorkload } from "../../applications.ts";
 import type { RunningWorkload } from "../../formats/workloads/controllers.ts";
 import { isNodePermitted } from "../../formats/workloads/eligible-nodes.ts";
-import { keyOf, podLabelsOf } from "../../formats/workloads/objects.ts";
+import { namespacedKeyOf, podLabelsOf } from "../../formats/workloads/objects.ts";
 import { controllerOf, isReady, podsOfReplicas } from "../../formats/workloads/pods.ts";
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
 import type { LimitRangesByNamespace } from "./limit-ranges.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
-import { requestsOf, sizeOf } from "./requests.ts";
+import { replicaSizeOfRequests, requestsOf } from "./requests.ts";
 import { successorOf } from "./successors.ts";
 
 export function addWorkload(
@@ -52,7 +52,7 @@ export function addWorkload(
     const node = cluster.hostOf(pod?.spec?.nodeName);
     draft.place(replica, node);
     draft.instances[replica] = {
-      name: pod ? keyOf(pod.metadata) : `${namespace}/${name} (replica ${i + 1})`,
+      name: pod ? namespacedKeyOf(pod.metadata) : `${namespace}/${name} (replica ${i + 1})`,
       workload,
       state: pod && stateOf(pod, node),
       emptyDir: pod && emptyDirOf(cluster, imported, pod),
@@ -70,7 +70,7 @@ export function addWorkload(
       successor: successorOf(cluster, pod, running, limitRanges),
     };
     cluster.pods.push(live);
-    cluster.vary(live, sizeOf(requestsOf(cluster, live.successor.spec, pod)));
+    cluster.vary(live, replicaSizeOfRequests(requestsOf(cluster, live.successor.spec, pod)));
     if (workload.kind !== "DaemonSet") addPermittedNodes(cluster, live, permitted);
     if (workload.kind === "Pod" && node !== undefined)
       cluster.refuseSuccessor(live, {

@@ -2,17 +2,20 @@
  * Defines the metrics that say how much of a service's downtime rests on built-in failure rates and repair
  * times, and what follows from their plausible ranges. They exist only if the service had such downtime.
  */
-import { sampledErrors, sampledSiteErrors } from "../../../scenario/uncertainty/assumed-errors.ts";
-import { WITHIN_RANGE } from "../../../scenario/uncertainty/range.ts";
+import {
+  sampleAssumptionErrors,
+  sampleErrorsWithSiteFactor,
+} from "../../../scenario/uncertainty/assumed-errors.ts";
+import { RANGE_PROBABILITY } from "../../../scenario/uncertainty/range.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { exp, log } from "../../../statistics/numerics/elementary.ts";
 import {
-  assumedShare,
   assumptionEffects,
   downtimeRange,
   downtimeRatios,
-  oddsMultiplier,
+  downtimeShareOfAssumptions,
+  probabilityFactorFromOdds,
   rateFactorFor,
 } from "../../../statistics/uncertainty/plausible-range.ts";
 import {
@@ -21,8 +24,8 @@ import {
   formatWholePercent,
 } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
-import type { AssumedDowntime } from "../../accumulators/assumed-downtime.ts";
-import { exact, type FamilyValue, type MetricCatalog, type MetricFamily } from "../metric.ts";
+import type { DowntimeByAssumption } from "../../accumulators/assumed-downtime.ts";
+import { exactInterval, type FamilyValue, type MetricCatalog, type MetricFamily } from "../metric.ts";
 
 /** How a service's unavailability depends on assumed values. */
 export interface AssumptionEstimates {
@@ -67,7 +70,7 @@ const BY_CAUSES = "downtime by cut set and recovery phase";
  * downtime depends on them.
  */
 export function estimateAssumptions(
-  { assumed }: { readonly replications: number; readonly assumed?: AssumedDowntime },
+  { assumed }: { readonly replications: number; readonly assumed?: DowntimeByAssumption },
   service: number,
   { estimate, lower, upper, observations }: Interval,
   confidence: number,
@@ -77,7 +80,7 @@ export function estimateAssumptions(
   const effects = assumptionEffects(response);
   if (effects.length === 0) return undefined;
   // Scaling the odds keeps the unavailability below 1, and is exact for a single component.
-  const scaled = (ratio: number): number => estimate * oddsMultiplier(estimate, ratio);
+  const scaled = (ratio: number): number => estimate * probabilityFactorFromOdds(estimate, ratio);
   const between = ({ low, high }: { low: number; high: number }, level: number): Interval => ({
     estimate,
     lower: Math.min(estimate, scaled(low)),
@@ -86,7 +89,7 @@ export function estimateAssumptions(
     observations,
     method: `plausible ranges of assumed values, propagated through the ${BY_CAUSES}`,
   });
-  const site = between(downtimeRange(response, sampledSiteErrors, confidence), confidence);
+  const site = between(downtimeRange(response, sampleErrorsWithSiteFactor, confidence), confidence);
   // The error of the assumed values and the sampling error are independent factors, so their logarithms add
   // in quadrature.
   const spread = (a: number, b: number): number => {
@@ -97,7 +100,7 @@ export function estimateAssumptions(
     limit >= 1 ? Infinity : (limit / (1 - limit)) * ((1 - estimate) / estimate);
   return {
     sitesWithin: (limit) => {
-      const ratios = downtimeRatios(response, sampledSiteErrors);
+      const ratios = downtimeRatios(response, sampleErrorsWithSiteFactor);
       return ratios.filter((ratio) => ratio <= ratioOf(limit)).length / ratios.length;
     },
     rateFactorAt: (limit) => rateFactorFor(response, ratioOf(limit)),
@@ -106,10 +109,13 @@ export function estimateAssumptions(
       lower: Math.min(lower, estimate / spread(site.lower, lower)),
       upper: Math.min(1, Math.max(upper, estimate * spread(site.upper, upper))),
     },
-    share: exact(assumedShare(response), observations, BY_CAUSES),
-    independent: between(downtimeRange(response, sampledErrors, confidence), confidence),
-    shares: effects.map(({ name, share }) => ({ of: name, value: exact(share, observations, BY_CAUSES) })),
-    swings: effects.map((effect) => ({ of: effect.name, value: between(effect, WITHIN_RANGE) })),
+    share: exactInterval(downtimeShareOfAssumptions(response), observations, BY_CAUSES),
+    independent: between(downtimeRange(response, sampleAssumptionErrors, confidence), confidence),
+    shares: effects.map(({ name, share }) => ({
+      of: name,
+      value: exactInterval(share, observations, BY_CAUSES),
+    })),
+    swings: effects.map((effect) => ({ of: effect.name, value: between(effect, RANGE_PROBABILITY) })),
   };
 }
 
@@ -146,7 +152,7 @@ export const ASSUMPTION_METRICS = {
   },
 } satisfies MetricCatalog<AssumptionSource>;
 
-export const BY_ASSUMPTION = {
+export const ASSUMPTION_FAMILIES = {
   assumed_share: {
     unit: "1",
     each: "INPUT",

@@ -6,14 +6,14 @@ import {
   formatAvailability,
   formatDurationInterval,
   formatNines,
-  formatNumber,
+  formatNumberInterval,
 } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
 import { estimateRatePerYear } from "../estimators.ts";
 import { lastingMargins, widenedByMargins } from "./lasting-margins.ts";
 import type { ServiceMetrics } from "./source.ts";
 
-export const AVAILABILITY = {
+export const AVAILABILITY_METRICS = {
   availability: {
     unit: "1",
     label: "availability",
@@ -39,7 +39,7 @@ export const AVAILABILITY = {
     unit: "1/year",
     label: "outages per year",
     description: "Expected number of outages per year.",
-    format: formatNumber,
+    format: formatNumberInterval,
     estimate: ({ accumulator, ...options }) =>
       widenedByMargins(
         estimateRatePerYear(accumulator.outageCounts.values(), accumulator.observed, options),
@@ -49,7 +49,7 @@ export const AVAILABILITY = {
   },
 } satisfies ServiceMetrics;
 
-export const BY_INFRASTRUCTURE = {
+export const INFRASTRUCTURE_METRICS = {
   availability_infrastructure: {
     unit: "1",
     label: "infrastructure-only availability",

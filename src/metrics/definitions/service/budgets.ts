@@ -8,10 +8,10 @@ import { shareOfWeek } from "../../../model/hours.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { formatBudgetSlo } from "../../../text/format/objective.ts";
-import { type CountedDowntime, countedHistories } from "../../accumulators/counted-downtime.ts";
+import { countedHistories, type SloDowntimeAccumulator } from "../../accumulators/counted-downtime.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 import { type IntervalOptions, shareOfTime } from "../estimators.ts";
-import { exact, type FamilyValue } from "../metric.ts";
+import { exactInterval, type FamilyValue } from "../metric.ts";
 import { breachChances, errorBudgetOf, windowsOf } from "./breach-chances.ts";
 import { lastingMargins, widenedByMargins } from "./lasting-margins.ts";
 import type { BudgetEstimates, ServiceFamilies, ServiceSource } from "./source.ts";
@@ -115,7 +115,7 @@ export function estimateBudgets(
         allowed:
           slo.availability === undefined
             ? undefined
-            : exact(errorBudgetOf(slo), accumulator.replications, method),
+            : exactInterval(errorBudgetOf(slo), accumulator.replications, method),
         availability: complementInterval(judged),
         used: limit > 0 ? scaleInterval(judged, 1 / limit) : undefined,
         usedBy: limit > 0 && causes && !slo.isScripted ? usedByCause(counted, causes, mean, options) : [],
@@ -133,7 +133,7 @@ export function estimateBudgets(
  */
 function meanShare(
   accumulator: ServiceAccumulator,
-  { slo, shares, covered }: CountedDowntime,
+  { slo, shares, covered }: SloDowntimeAccumulator,
   unavailability: Interval,
   options: IntervalOptions,
 ): Interval {
@@ -164,7 +164,7 @@ function atMost(share: Interval, bound: number): Interval {
  */
 export function worstWindowShares(
   { outages, observed }: ServiceAccumulator,
-  { slo }: CountedDowntime,
+  { slo }: SloDowntimeAccumulator,
 ): Float64Array {
   const windows = windowsOf(slo, observed);
   const covered = windows.length * shareOfWeek(slo.hours);
@@ -172,7 +172,7 @@ export function worstWindowShares(
 }
 
 function usedByCause(
-  { slo, shares, byCause }: CountedDowntime,
+  { slo, shares, byCause }: SloDowntimeAccumulator,
   causes: readonly string[],
   total: Interval,
   options: IntervalOptions,

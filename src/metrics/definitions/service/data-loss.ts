@@ -15,12 +15,12 @@ import { formatRareChance, formatRareRate } from "../../../text/format/chance.ts
 import { formatDuration, formatDurationInterval } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
 import { estimateRatePerYear, quantileWithUncertainty, timePerEvent } from "../estimators.ts";
-import { exact, type FamilyValue } from "../metric.ts";
+import { exactInterval, type FamilyValue } from "../metric.ts";
 import { REPLICATIONS_WITH_EVENTS_MIN, withUnseenBound } from "./exceedance-chance.ts";
 import { lossChance } from "./pooling.ts";
 import type { ServiceFamilies, ServiceMetrics, ServiceSource } from "./source.ts";
 
-export const DATA_LOSS = {
+export const DATA_LOSS_METRICS = {
   chance_of_data_loss: {
     unit: "1",
     label: "chance of losing data in a year",
@@ -85,7 +85,7 @@ export const DATA_LOSS = {
     description: "Largest simulated loss, however unlikely importance sampling found it to be. No interval.",
     format: ({ estimate }) => ({ estimate: formatDuration(estimate), interval: "" }),
     estimate: ({ accumulator: { losses, replications } }) =>
-      losses?.largest ? exact(losses.largest, replications, "largest seen") : undefined,
+      losses?.largest ? exactInterval(losses.largest, replications, "largest seen") : undefined,
   },
 } satisfies ServiceMetrics;
 

@@ -9,7 +9,7 @@ import type { IntervalOptions } from "../estimators.ts";
 import { lastingMargins, shareWithMargins, widenedByMargins } from "./lasting-margins.ts";
 import type { ServiceMetrics } from "./source.ts";
 
-export const DEGRADED = {
+export const DEGRADED_METRICS = {
   degraded_per_year: {
     unit: "s/year",
     label: "expected degraded time per year",

@@ -4,14 +4,14 @@
  */
 
 import { clampInterval, type Interval } from "../../../statistics/interval.ts";
-import { isQualified } from "../../../statistics/qualifiers.ts";
+import { hasQualifier } from "../../../statistics/qualifiers.ts";
 import { quantileInterval } from "../../../statistics/quantile-interval.ts";
 import { survivalCurve, survivalQuantile } from "../../../statistics/survival.ts";
 import { weightedQuantileInterval } from "../../../statistics/weighted-quantile.ts";
-import { formatDuration, formatDurationInterval, formatExpected } from "../../../text/format/format.ts";
+import { formatDuration, formatDurationInterval, formatExpectedCount } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
 import { quantileWithUncertainty, timePerEvent } from "../estimators.ts";
-import { exact } from "../metric.ts";
+import { exactInterval } from "../metric.ts";
 import type { ServiceMetrics, ServiceSource } from "./source.ts";
 
 /** The longest return period (mean time between occurrences) that is printed as a number, in years. */
@@ -20,7 +20,7 @@ const RETURN_PERIOD_MAX = 1e6;
 function frequencyText(returnPeriod: number): string {
   return returnPeriod === Infinity
     ? "less than once in 1 M years"
-    : `about once in ${formatExpected(returnPeriod)} years`;
+    : `about once in ${formatExpectedCount(returnPeriod)} years`;
 }
 
 /**
@@ -31,8 +31,11 @@ function longestOutage({ accumulator }: ServiceSource): Interval | undefined {
   const { longest, longestCensored, longestWeight, replications, observed } = accumulator;
   if (accumulator.outages.length === 0) return undefined;
   const seen: Interval = longestCensored
-    ? { ...exact(longest, replications, "longest seen, cut off by the horizon"), qualifiers: ["censored"] }
-    : exact(longest, replications, "longest seen");
+    ? {
+        ...exactInterval(longest, replications, "longest seen, cut off by the horizon"),
+        qualifiers: ["censored"],
+      }
+    : exactInterval(longest, replications, "longest seen");
   if (!accumulator.hasBranches) return seen;
   const years = Number(((replications * observed) / longestWeight / YEAR).toPrecision(1));
   const returnPeriod = years > RETURN_PERIOD_MAX ? Infinity : years;
@@ -43,7 +46,7 @@ function longestOutage({ accumulator }: ServiceSource): Interval | undefined {
   };
 }
 
-export const DURATIONS = {
+export const OUTAGE_DURATION_METRICS = {
   outage_duration_mean: {
     unit: "s",
     label: "mean outage duration",
@@ -79,7 +82,7 @@ export const DURATIONS = {
     description:
       "Longest simulated outage. No interval. `method` states whether it is censored and, with importance sampling, its return period.",
     format: (value) => ({
-      estimate: `${isQualified(value, "censored") ? "> " : ""}${formatDuration(value.estimate)}`,
+      estimate: `${hasQualifier(value, "censored") ? "> " : ""}${formatDuration(value.estimate)}`,
       interval: value.returnPeriod === undefined ? "" : frequencyText(value.returnPeriod),
     }),
     estimate: longestOutage,

@@ -1,33 +1,33 @@
 /** Lists all metrics of a service in display order. */
 
-import { ASSUMPTION_METRICS, BY_ASSUMPTION } from "./assumptions.ts";
-import { AVAILABILITY, BY_INFRASTRUCTURE } from "./availability.ts";
+import { ASSUMPTION_FAMILIES, ASSUMPTION_METRICS } from "./assumptions.ts";
+import { AVAILABILITY_METRICS, INFRASTRUCTURE_METRICS } from "./availability.ts";
 import { ERROR_BUDGET_METRICS } from "./budgets.ts";
 import { BUSINESS_HOURS_METRICS } from "./business-hours.ts";
-import { DATA_LOSS, LOSS_BREAKDOWNS } from "./data-loss.ts";
-import { DEGRADED } from "./degraded.ts";
-import { DURATIONS } from "./durations.ts";
-import { OBJECTIVE } from "./objective.ts";
+import { DATA_LOSS_METRICS, LOSS_BREAKDOWNS } from "./data-loss.ts";
+import { DEGRADED_METRICS } from "./degraded.ts";
+import { OUTAGE_DURATION_METRICS } from "./durations.ts";
+import { SLO_METRICS } from "./objective.ts";
 import { SLO_MARGINS } from "./slo-margins.ts";
-import { BY_OBJECTIVE } from "./thresholds.ts";
-import { BY_PARAMETER, SAMPLING_ERROR_METRICS } from "./uncertainty.ts";
-import { YEARS } from "./years.ts";
+import { SLO_FAMILIES } from "./thresholds.ts";
+import { PARAMETER_FAMILIES, SAMPLING_ERROR_METRICS } from "./uncertainty.ts";
+import { YEARLY_METRICS } from "./years.ts";
 
-const { availability, outages_per_year, ...others } = AVAILABILITY;
+const { availability, outages_per_year, ...others } = AVAILABILITY_METRICS;
 
 export const SERVICE_METRICS = {
   availability,
-  ...BY_INFRASTRUCTURE,
+  ...INFRASTRUCTURE_METRICS,
   ...others,
   ...SAMPLING_ERROR_METRICS,
   ...ASSUMPTION_METRICS,
   outages_per_year,
-  ...DEGRADED,
-  ...DURATIONS,
+  ...DEGRADED_METRICS,
+  ...OUTAGE_DURATION_METRICS,
   ...BUSINESS_HOURS_METRICS,
-  ...DATA_LOSS,
-  ...YEARS,
-  ...OBJECTIVE,
+  ...DATA_LOSS_METRICS,
+  ...YEARLY_METRICS,
+  ...SLO_METRICS,
 };
 
 /**
@@ -35,10 +35,10 @@ export const SERVICE_METRICS = {
  * value or kind of loss.
  */
 export const SERVICE_FAMILIES = {
-  ...BY_OBJECTIVE,
+  ...SLO_FAMILIES,
   ...ERROR_BUDGET_METRICS,
-  ...BY_PARAMETER,
-  ...BY_ASSUMPTION,
+  ...PARAMETER_FAMILIES,
+  ...ASSUMPTION_FAMILIES,
   ...SLO_MARGINS,
   ...LOSS_BREAKDOWNS,
 };

@@ -7,7 +7,7 @@ import { type LastingEffect, replicationsToSample } from "../../../engine/rare-e
 import { NEGLIGIBLE_EFFECT } from "../../../engine/rare-events/tuning.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { momentsOf } from "../../../statistics/moments.ts";
-import { isQualified, withIntervalQualifier } from "../../../statistics/qualifiers.ts";
+import { hasQualifier, withIntervalQualifier } from "../../../statistics/qualifiers.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 import { type IntervalOptions, shareOfTime } from "../estimators.ts";
 import { isWidenedForUnseen, widenedForUnseenFailures } from "./unseen-failures.ts";
@@ -89,7 +89,7 @@ export function widenedByMargins(
 
 /** Returns whether `interval` was widened for a lasting effect or for unseen failures. */
 export function isWidenedForLastingEffects(interval: Interval): boolean {
-  return isQualified(interval, "lasting effect") || isWidenedForUnseen(interval);
+  return hasQualifier(interval, "lasting effect") || isWidenedForUnseen(interval);
 }
 
 /**

@@ -9,11 +9,11 @@ import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { replicationsToDecide } from "../../../statistics/replications-to-decide.ts";
 import { formatDuration, formatDurationInterval, formatShare } from "../../../text/format/format.ts";
-import { formatReplicationsToDecide, formatShareLeft } from "../../../text/format/objective.ts";
+import { formatBudgetShareLeft, formatReplicationsToDecide } from "../../../text/format/objective.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import { wholeYears } from "../../accumulators/yearly-downtime.ts";
-import { exact } from "../metric.ts";
+import { exactInterval } from "../metric.ts";
 import { undersampledEffects } from "./lasting-margins.ts";
 import { shareOfReplicationsUpTo } from "./periods.ts";
 import { recoveryBreachChance } from "./pooling.ts";
@@ -73,7 +73,7 @@ export function scriptVerdictOf(complying: Interval, target: number): SloVerdict
 const YEARS_THAT_MEET = "share of years meeting the SLO";
 
 /** The SLO metrics of a service. They are absent if the service has no SLO. */
-export const OBJECTIVE = {
+export const SLO_METRICS = {
   chance_of_meeting_objective: {
     unit: "1",
     label: YEARS_THAT_MEET,
@@ -107,7 +107,11 @@ export const OBJECTIVE = {
     estimate: ({ accumulator, objective }) =>
       Number.isNaN(objective)
         ? undefined
-        : exact((1 - objective) * YEAR, accumulator.replications, "downtime that the objective allows"),
+        : exactInterval(
+            (1 - objective) * YEAR,
+            accumulator.replications,
+            "downtime that the objective allows",
+          ),
   },
   error_budget_left: {
     unit: "s/year",
@@ -122,7 +126,7 @@ export const OBJECTIVE = {
     label: "share of error budget remaining",
     detail: "alone",
     description: "Remaining share of the error budget. Absent for an SLO of 100 %.",
-    format: formatShareLeft,
+    format: formatBudgetShareLeft,
     estimate: (source) =>
       source.objective < 1 ? scaleInterval(budgetLeft(source), 1 / (1 - source.objective)) : undefined,
   },
@@ -142,7 +146,7 @@ export const OBJECTIVE = {
       const number = replicationsToDecide(accumulator.downtimeShares.values(), 1 - objective, confidence);
       const effects = undersampledEffects(accumulator).filter(({ measure }) => measure === "downtime");
       const unseen = isWidenedForUnseen(unavailability) ? unseenFailures(accumulator).slice(0, 1) : [];
-      return exact(
+      return exactInterval(
         Math.max(
           number,
           REPLICATIONS_TO_DECIDE_MIN,

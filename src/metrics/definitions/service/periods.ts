@@ -9,17 +9,17 @@ import { NONE } from "../../../kernel/none.ts";
 import {
   clusteredProportionInterval,
   clusteredQuantileInterval,
-  countsUpTo,
+  countsAtMostByGroup,
 } from "../../../statistics/clustered.ts";
 import type { Interval } from "../../../statistics/interval.ts";
-import { Periods } from "../../../statistics/periods.ts";
+import { PeriodDowntimeEstimator } from "../../../statistics/periods.ts";
 import { wilsonInterval } from "../../../statistics/proportion.ts";
 import { interpolatedQuantile } from "../../../statistics/quantile-interval.ts";
 import {
   NO_UNCERTAINTY,
   type ParameterUncertainty,
 } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
-import { UncertainPeriods } from "../../../statistics/uncertainty/uncertain-periods.ts";
+import { UncertainPeriodEstimator } from "../../../statistics/uncertainty/uncertain-periods.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
   addDowntime,
@@ -133,7 +133,7 @@ function observedYears({ yearly, outages }: ServiceAccumulator, confidence: numb
   return {
     downtimes: () => downtimes,
     upTo: (downtime) =>
-      clusteredProportionInterval(countsUpTo(downtimes, years, downtime), years, confidence),
+      clusteredProportionInterval(countsAtMostByGroup(downtimes, years, downtime), years, confidence),
     exceededBy: (chance) =>
       isSeen(chance) ? clusteredQuantileInterval(downtimes, years, 1 - chance, confidence) : undefined,
     quantileAt: (share) => {
@@ -142,7 +142,7 @@ function observedYears({ yearly, outages }: ServiceAccumulator, confidence: numb
     },
     withoutOutageOver: (duration, downtime) => {
       if (outages.replications === 0) return undefined;
-      const without = countsUpTo(
+      const without = countsAtMostByGroup(
         nominalPeriods(outages, YEAR, years, combinerForOutageLimits(duration, downtime)),
         years,
         downtime ?? 0,
@@ -165,7 +165,9 @@ function synthesizedPeriods(
     const length = observed / span;
     const episodes = branchEpisodes(outages, combine, { span, periods: replications * length });
     const found = { seen, replications, length, episodes };
-    return uncertainty.isNone ? new Periods(found, span) : new UncertainPeriods(found, span, uncertainty);
+    return uncertainty.isNone
+      ? new PeriodDowntimeEstimator(found, span)
+      : new UncertainPeriodEstimator(found, span, uncertainty);
   };
   const downtimes = periodsOf(addDowntime);
   const ifAnyData = <Value>(compute: () => Value) => (replications === 0 ? undefined : compute());

@@ -7,14 +7,14 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { momentsOf, variance } from "../../../statistics/moments.ts";
-import { isQualified, withIntervalQualifier } from "../../../statistics/qualifiers.ts";
+import { hasQualifier, withIntervalQualifier } from "../../../statistics/qualifiers.ts";
 import { parameterSampleOf } from "../../../statistics/uncertainty/parameter-samples.ts";
 import type { ParameterUncertainty } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { YEAR } from "../../../text/units.ts";
 import type { Exceedances } from "../../accumulators/exceedances.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
-import type { ShareLimit } from "../../accumulators/share-limits.ts";
+import type { PoolingTolerance } from "../../accumulators/share-limits.ts";
 import type { IntervalOptions } from "../estimators.ts";
 import { exceedanceChance } from "./exceedance-chance.ts";
 
@@ -80,7 +80,7 @@ export function unforcedIfPoolingUnsafe(
  */
 function pairError(
   accumulator: ServiceAccumulator,
-  { budget, regular }: ShareLimit,
+  { budget, regular }: PoolingTolerance,
   uncertainty: ParameterUncertainty,
 ): number {
   const perYear = YEAR / accumulator.observed;
@@ -152,11 +152,11 @@ export function markedAsUnforced(figure: Interval): Interval {
  * years.
  */
 export function isApproximate(figure: Interval | undefined): boolean {
-  return isQualified(figure, "approximate");
+  return hasQualifier(figure, "approximate");
 }
 
 export function isFromUnforcedYears(figure: Interval | undefined): boolean {
-  return isQualified(figure, "unforced years");
+  return hasQualifier(figure, "unforced years");
 }
 
 /**

@@ -1,7 +1,7 @@
 /**
  * Defines the metrics that show how much the verdict on an SLO for mean downtime depends on assumed values.
  */
-import { exact, type FamilyValue } from "../metric.ts";
+import { exactInterval, type FamilyValue } from "../metric.ts";
 import type { ServiceFamilies, ServiceSource } from "./source.ts";
 import { slosOf } from "./thresholds.ts";
 
@@ -35,6 +35,6 @@ function perSlo(source: ServiceSource, figure: "sitesWithin" | "rateFactorAt"): 
     const value = assumptions[figure](allowed);
     return value === undefined
       ? []
-      : { of: words, value: exact(value, observations, "plausible ranges of assumed values") };
+      : { of: words, value: exactInterval(value, observations, "plausible ranges of assumed values") };
   });
 }

@@ -41,7 +41,7 @@ export interface Slo extends Partial<YearObjective> {
 }
 
 /** One SLO and its verdict. */
-export interface Threshold extends Slo {
+export interface SloWithVerdict extends Slo {
   /**
    * One minus the estimate of the SLO's `measure`: the availability, the share of windows or years that
    * comply, or the share of time not degraded. Undefined if there is too little data.
@@ -56,7 +56,7 @@ export interface Threshold extends Slo {
 }
 
 /** The metrics with one value per SLO: the share of years that meet it, and the share of time degraded. */
-export const BY_OBJECTIVE = {
+export const SLO_FAMILIES = {
   years_keeping: {
     unit: "1",
     each: "OBJECTIVE",
@@ -136,8 +136,8 @@ function budgetSlo(budget: BudgetObjective): Slo {
 export function slosWithVerdicts(
   service: ServiceObjectives,
   availability: Interval,
-  each: FamilyValuesOf<typeof BY_OBJECTIVE & typeof ERROR_BUDGET_METRICS>,
-): Threshold[] {
+  each: FamilyValuesOf<typeof SLO_FAMILIES & typeof ERROR_BUDGET_METRICS>,
+): SloWithVerdict[] {
   return slosOf(service).map((slo) => {
     const { words, measure, budget } = slo;
     const find = (values: readonly FamilyValue[]) => values.find(({ of }) => of === words)?.value;

@@ -48,7 +48,7 @@ export function unavailabilities(
 }
 
 /** Estimates the unavailability of every service of a run. */
-export function unavailabilitiesOf(
+export function unavailabilitiesOfRun(
   { model, services, uncertainty }: RunAccumulator,
   confidence: number,
 ): Interval[] {
@@ -69,7 +69,7 @@ export function unavailabilitiesWithSamplingError(
   accumulator: RunAccumulator,
   confidence: number,
 ): Interval[] {
-  if (accumulator.uncertainty.isNone) return unavailabilitiesOf(accumulator, confidence);
+  if (accumulator.uncertainty.isNone) return unavailabilitiesOfRun(accumulator, confidence);
   return accumulator.services.map(({ downtimeShares }) => {
     const shares = downtimeShares.values();
     return accumulator.uncertainty.samplingError(availabilityInterval(shares, confidence), shares);

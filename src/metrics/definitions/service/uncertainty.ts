@@ -7,7 +7,7 @@ import { availabilityInterval } from "../../../statistics/availability.ts";
 import { scaleInterval } from "../../../statistics/interval.ts";
 import { formatDurationInterval } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
-import { exact } from "../metric.ts";
+import { exactInterval } from "../metric.ts";
 import type { ServiceFamilies, ServiceMetrics, ServiceSource } from "./source.ts";
 
 export const SAMPLING_ERROR_METRICS = {
@@ -23,7 +23,7 @@ export const SAMPLING_ERROR_METRICS = {
   },
 } satisfies ServiceMetrics;
 
-export const BY_PARAMETER = {
+export const PARAMETER_FAMILIES = {
   doubt_share: {
     unit: "1",
     each: "INPUT",
@@ -32,7 +32,7 @@ export const BY_PARAMETER = {
     estimate: (source) =>
       parameterEffects(source).map(({ input, share }) => ({
         of: input,
-        value: exact(share, source.accumulator.replications, "share of the variance between worlds"),
+        value: exactInterval(share, source.accumulator.replications, "share of the variance between worlds"),
       })),
   },
   downtime_per_year_given: {

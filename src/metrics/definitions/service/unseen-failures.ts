@@ -5,7 +5,7 @@
 
 import { HARMFUL_FAILURES_PER_RUN_MIN } from "../../../engine/rare-events/tuning.ts";
 import type { Interval } from "../../../statistics/interval.ts";
-import { isQualified, withIntervalQualifier } from "../../../statistics/qualifiers.ts";
+import { hasQualifier, withIntervalQualifier } from "../../../statistics/qualifiers.ts";
 import { sum } from "../../../statistics/sum.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { YEAR } from "../../../text/units.ts";
@@ -107,5 +107,5 @@ export function markWidenedForUnseenFailures(interval: Interval): Interval {
 }
 
 export function isWidenedForUnseen(interval: Interval): boolean {
-  return isQualified(interval, "unseen failures");
+  return hasQualifier(interval, "unseen failures");
 }

@@ -12,7 +12,7 @@ import { HOUR, YEAR } from "../../../text/units.ts";
 import { lastingMargins, widenedByMargins } from "./lasting-margins.ts";
 import type { ServiceMetrics, ServiceSource } from "./source.ts";
 
-export const YEARS = {
+export const YEARLY_METRICS = {
   availability_median_year: {
     unit: "1",
     label: "median downtime per year",

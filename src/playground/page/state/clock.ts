@@ -2,7 +2,7 @@
  * Defines the playback clock and its controls. All simulations shown on the playground page share this clock.
  */
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
-import type { IncidentNarrative, TimeSegment } from "../../../report/narrative/incident-narrative.ts";
+import type { IncidentNarrative, IncidentSegment } from "../../../report/narrative/incident-narrative.ts";
 import { countUpTo, SLOWDOWN_LEAD_SECONDS, TimeScale } from "../../../report/timeline/time-scale.ts";
 import { DAY } from "../../../text/units.ts";
 
@@ -18,7 +18,7 @@ const FRAME_MAX = 0.1;
 const EVENTS_AHEAD = 200;
 
 /**
- * The data that the playback clock reads from a `Site`, the object that holds the simulation of one scenario.
+ * The data that the playback clock reads from a `DisplayedSimulation`, the object that holds the simulation of one scenario.
  * Times are in seconds.
  */
 interface RecordedSite {
@@ -191,7 +191,7 @@ export class Clock {
    * Returns, for each simulation on the page, the timeline segment that has an event at the time `start`, if
    * any. Incidents that begin close together share a segment, so the segment may have begun earlier.
    */
-  #segmentsAt(start = Number.NaN): (TimeSegment | undefined)[] {
+  #segmentsAt(start = Number.NaN): (IncidentSegment | undefined)[] {
     return this.#narratives().map(({ segments }) => {
       const segment = segments[countUpTo(segments, start, (candidate) => candidate.start) - 1];
       return segment?.events[countUpTo(segment.events, start, ({ time }) => time) - 1].time === start

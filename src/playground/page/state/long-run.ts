@@ -23,7 +23,7 @@ const YIELDS_TO_PLAYBACK = navigator.hardwareConcurrency <= 2;
  * A background estimate of one scenario's long-run availability, which web workers refine as replications
  * finish.
  */
-export class LongRun {
+export class LongRunEstimator {
   readonly estimate = signal<LiveEstimate | undefined>(undefined);
   readonly isWorking = signal(false);
   /** The service names, in the same order as the estimated unavailabilities. */

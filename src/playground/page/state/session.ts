@@ -1,23 +1,23 @@
 /**
  * Holds the state of a playground session: the user's choices, edits and injected faults, and the resulting
- * simulations (one `Site` each).
+ * simulations (one `DisplayedSimulation` each).
  */
 import { batch, signal } from "@preact/signals";
 import {
   endOfFault,
   type InjectedFault,
-  instantAfter,
   scriptSecondsFromMilliseconds,
   type UserAction,
+  untiedActionTimeAfter,
   withFault,
 } from "../../../analysis/interactive/injected-faults.ts";
 import type { SamplePath } from "../../../runner/replay/sample-path.ts";
 import type { InitialView } from "../../contents.ts";
 import type { PlaygroundDesign } from "../../simulator.ts";
 import { Clock } from "./clock.ts";
-import { LongRun } from "./long-run.ts";
-import { Site } from "./site.ts";
-import { CONTENTS, startThread } from "./thread.ts";
+import { LongRunEstimator } from "./long-run.ts";
+import { DisplayedSimulation } from "./site.ts";
+import { PAGE_DATA, startThread } from "./thread.ts";
 
 export interface SessionChoices {
   readonly opening: InitialView;
@@ -44,8 +44,8 @@ export function initialChoicesOf(opening: InitialView): SessionChoices {
 }
 
 export class Session {
-  readonly choices = signal(initialChoicesOf(CONTENTS.openings[0]));
-  readonly sites = signal<readonly Site[]>([]);
+  readonly choices = signal(initialChoicesOf(PAGE_DATA.openings[0]));
+  readonly sites = signal<readonly DisplayedSimulation[]>([]);
   readonly clock = new Clock(this.sites);
   readonly faults = signal<readonly InjectedFault[]>([]);
   /** The user's latest choices while their simulations are still being set up, and otherwise undefined. */
@@ -54,7 +54,7 @@ export class Session {
   readonly problem = signal("");
   /** The injected faults and the simulated time, in seconds, before each user action. */
   readonly #undoStack: { readonly faults: readonly InjectedFault[]; readonly time: number }[] = [];
-  readonly #longRuns = new Map<string, LongRun>();
+  readonly #longRuns = new Map<string, LongRunEstimator>();
   #shown = new AbortController();
   #coming: AbortController | undefined;
 
@@ -62,7 +62,7 @@ export class Session {
    * The background estimate of long-term availability for the scenario without the user's edits, if one has
    * been created.
    */
-  get originalLongRun(): LongRun | undefined {
+  get originalLongRun(): LongRunEstimator | undefined {
     const choices = initialChoicesOf(this.choices.value.opening);
     return this.#longRuns.get(keyOf(designOf(choices), choices));
   }
@@ -110,7 +110,7 @@ export class Session {
    * true, and otherwise pauses so that the user can inject more faults.
    */
   inject(action: UserAction, plays: boolean): void {
-    const at = instantAfter(this.clock.time.value, this.faults.value);
+    const at = untiedActionTimeAfter(this.clock.time.value, this.faults.value);
     batch(() => {
       this.#change(withFault(this.faults.value, { ...action, at }));
       this.clock.watch(scriptSecondsFromMilliseconds(at), scriptSecondsFromMilliseconds(at));
@@ -119,7 +119,7 @@ export class Session {
   }
 
   repair(fault: InjectedFault): void {
-    const repairedAfter = instantAfter(this.clock.time.value, this.faults.value) - fault.at;
+    const repairedAfter = untiedActionTimeAfter(this.clock.time.value, this.faults.value) - fault.at;
     const repaired = repairedAfter < (fault.lasts ?? Infinity) ? { ...fault, repairedAfter } : fault;
     batch(() => {
       this.#change(this.faults.value.map((existing) => (existing === fault ? repaired : existing)));
@@ -147,7 +147,11 @@ export class Session {
     for (const site of this.sites.value) site.setFaults(faults);
   }
 
-  async #open(design: PlaygroundDesign, choices: SessionChoices, ended: AbortSignal): Promise<Site> {
+  async #open(
+    design: PlaygroundDesign,
+    choices: SessionChoices,
+    ended: AbortSignal,
+  ): Promise<DisplayedSimulation> {
     const { history, isQuiet } = choices;
     const thread = await startThread(
       isQuiet ? { ...design, overrides: { ...design.overrides, only: "script", script: null } } : design,
@@ -157,17 +161,17 @@ export class Session {
     const key = keyOf(design, choices);
     const longRun =
       this.#longRuns.get(key) ??
-      new LongRun(
+      new LongRunEstimator(
         design,
         history.seed,
         begun.model.services.map(({ name }) => name),
         this.clock,
       );
     this.#longRuns.set(key, longRun);
-    return new Site(thread, begun, this.clock, longRun);
+    return new DisplayedSimulation(thread, begun, this.clock, longRun);
   }
 
-  #show(choices: SessionChoices, sites: readonly Site[], life: AbortController): void {
+  #show(choices: SessionChoices, sites: readonly DisplayedSimulation[], life: AbortController): void {
     const isNew = this.sites.value.length === 0 || choices.opening !== this.choices.value.opening;
     this.#shown.abort();
     this.#shown = life;

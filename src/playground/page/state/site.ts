@@ -10,16 +10,16 @@ import { isInService } from "../../../model/moment.ts";
 import { IncidentNarrative } from "../../../report/narrative/incident-narrative.ts";
 import { countUpTo } from "../../../report/timeline/time-scale.ts";
 import {
+  BLAST_RADIUS_FAILURE_SECONDS,
   type BlastRadii,
   blastRadiiOf,
   failActionsFor,
-  LOOK_AHEAD,
 } from "../../../report/topology/blast-radius.ts";
 import type { Box } from "../../../report/topology/boxes.ts";
 import { layOutSite, type SitePlan, visibleParts } from "../../../report/topology/plan.ts";
 import type { PlaygroundSimulator } from "../../simulator.ts";
 import type { Clock } from "./clock.ts";
-import type { LongRun } from "./long-run.ts";
+import type { LongRunEstimator } from "./long-run.ts";
 
 /** The wall-clock time per recording request, in seconds. It is short so that the worker stays responsive. */
 const RECORD_BUDGET = 0.15;
@@ -35,12 +35,12 @@ const AHEAD_MAX = 400_000;
 const NO_BLAST_RADII: BlastRadii = new Map();
 
 /** One simulation on the playground page, with its recorded timeline and the worker that runs it. */
-export class Site {
+export class DisplayedSimulation {
   readonly thread: Remote<PlaygroundSimulator>;
   /** The model, editable settings and initial state that the worker returned when it started. */
   readonly begun: ReturnType<PlaygroundSimulator["begin"]>;
   readonly plan: SitePlan;
-  readonly longRun: LongRun;
+  readonly longRun: LongRunEstimator;
   /** The events recorded so far, which cover the timeline up to `until`, in seconds. */
   readonly recorded = signal({ until: 0, narrative: new IncidentNarrative([]) });
   readonly unfolded = signal<ReadonlySet<Box>>(new Set());
@@ -72,7 +72,12 @@ export class Site {
     this.#forecast.value.time === this.#clock.time.value ? this.#forecast.value.blastRadii : NO_BLAST_RADII,
   );
 
-  constructor(thread: Remote<PlaygroundSimulator>, begun: Site["begun"], clock: Clock, longRun: LongRun) {
+  constructor(
+    thread: Remote<PlaygroundSimulator>,
+    begun: DisplayedSimulation["begun"],
+    clock: Clock,
+    longRun: LongRunEstimator,
+  ) {
     this.thread = thread;
     this.begun = begun;
     this.plan = layOutSite(begun.model);
@@ -171,7 +176,10 @@ export class Site {
     const parts = open.slice(0, FORECASTS_PER_REQUEST[this.plan.scale]);
     return new Map([
       ...known,
-      ...blastRadiiOf(parts, await this.thread.lookAhead(time, failActionsFor(this.plan, parts), LOOK_AHEAD)),
+      ...blastRadiiOf(
+        parts,
+        await this.thread.lookAhead(time, failActionsFor(this.plan, parts), BLAST_RADIUS_FAILURE_SECONDS),
+      ),
     ]);
   }
 }

@@ -1,12 +1,12 @@
 /** Starts the web workers that run all simulations, so that the page stays responsive. */
 import { type Remote, wrap } from "comlink";
-import type { Contents } from "../../contents.ts";
+import type { PlaygroundPageData } from "../../contents.ts";
 import type { PlaygroundDesign, PlaygroundSimulator } from "../../simulator.ts";
 
 /** The data that `quorate play` embedded in the page: the initial views and the worker's source code. */
-export const CONTENTS: Contents = JSON.parse(document.getElementById("contents")!.textContent);
+export const PAGE_DATA: PlaygroundPageData = JSON.parse(document.getElementById("contents")!.textContent);
 
-const SCRIPT = URL.createObjectURL(new Blob([CONTENTS.worker], { type: "text/javascript" }));
+const SCRIPT = URL.createObjectURL(new Blob([PAGE_DATA.worker], { type: "text/javascript" }));
 
 /**
  * Starts a worker for `design`, and rejects if the design is invalid. Aborting `signal` terminates the

@@ -2,8 +2,8 @@
  * Renders the drop-down lists that select the scenario, the timeline and a second simulation for comparison.
  */
 import { initialChoicesOf, type SessionChoices, session } from "../state/session.ts";
-import type { Site } from "../state/site.ts";
-import { CONTENTS } from "../state/thread.ts";
+import type { DisplayedSimulation } from "../state/site.ts";
+import { PAGE_DATA } from "../state/thread.ts";
 
 /**
  * The number of replications offered in the Timeline drop-down list, in addition to the replication that the
@@ -20,7 +20,7 @@ interface ChooserOption {
 }
 
 /** Returns the label that distinguishes the simulation `site` from the other one shown for comparison. */
-export function comparisonLabelOf(site: Site): string {
+export function comparisonLabelOf(site: DisplayedSimulation): string {
   const { beside, opening } = session.choices.value;
   if (beside?.platform !== undefined && site === session.sites.value[1]) return beside.platform;
   if (beside?.platform !== undefined) return site.begun.platform ?? opening.name;
@@ -29,7 +29,7 @@ export function comparisonLabelOf(site: Site): string {
 
 export function Choosers() {
   const choices = session.pending.value ?? session.choices.value;
-  const sites = CONTENTS.openings.map((opening) => ({
+  const sites = PAGE_DATA.openings.map((opening) => ({
     label: opening.name,
     chosen: initialChoicesOf(opening),
     isChosen: opening === choices.opening,

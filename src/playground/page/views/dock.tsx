@@ -8,7 +8,7 @@ import { downtimeText, headingOf } from "../../../report/narrative/incident-narr
 import { CloseUp, timeScaleOf } from "../../../report/timeline/close-up.tsx";
 import { Overview, type OverviewRow } from "../../../report/timeline/overview.tsx";
 import { formatDayTime } from "../../../text/format/day-time.ts";
-import { formatExpected, pluralize } from "../../../text/format/format.ts";
+import { formatExpectedCount, pluralize } from "../../../text/format/format.ts";
 import { jumpToOutage } from "../keys.ts";
 import { clock, session } from "../state/session.ts";
 import { comparisonLabelOf } from "./choosers.tsx";
@@ -19,7 +19,7 @@ const now = computed(() => formatDayTime(clock.time.value));
 const pace = computed(() => {
   if (clock.isWaiting.value || session.pending.value !== undefined) return "simulating …";
   return clock.rate.value > 0
-    ? `(${formatExpected(Number(clock.rate.value.toPrecision(2)))}× real time)`
+    ? `(${formatExpectedCount(Number(clock.rate.value.toPrecision(2)))}× real time)`
     : "";
 });
 

@@ -4,15 +4,15 @@
  */
 import { objectiveOf } from "../../../metrics/definitions/service/objective.ts";
 import { undecidedLabel } from "../../../metrics/estimates/verdict-reason.ts";
-import { flooredAvailability, isBelowFloor, yearlyTime } from "../../../report/views/floor.ts";
+import { flooredAvailability, isBelowFloor, yearlyDowntimeCell } from "../../../report/views/floor.ts";
 import { VERDICTS } from "../../../report/views/verdict.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { formatCount, formatExactPercent } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
-import type { LongRun } from "../state/long-run.ts";
+import type { LongRunEstimator } from "../state/long-run.ts";
 import { session } from "../state/session.ts";
-import type { Site } from "../state/site.ts";
+import type { DisplayedSimulation } from "../state/site.ts";
 import { comparisonLabelOf } from "./choosers.tsx";
 
 /** Renders the availability estimate on the tile of a service. */
@@ -20,7 +20,7 @@ export function AvailabilityEstimate({
   site: { longRun },
   service,
 }: {
-  readonly site: Site;
+  readonly site: DisplayedSimulation;
   readonly service: number;
 }) {
   const unavailability = longRun.estimate.value?.unavailabilities[service];
@@ -98,7 +98,7 @@ interface DowntimeProps {
 }
 
 function Downtime({ name, share, scaleMax, objective }: DowntimeProps) {
-  const { estimate, interval } = yearlyTime(scaleInterval(share, YEAR), isBelowFloor(objective));
+  const { estimate, interval } = yearlyDowntimeCell(scaleInterval(share, YEAR), isBelowFloor(objective));
   const verdict = objectiveOf(objective, complementInterval(share))?.verdict;
   const reason = undecidedLabel(share.observations);
   return (
@@ -120,7 +120,7 @@ function Downtime({ name, share, scaleMax, objective }: DowntimeProps) {
   );
 }
 
-function Progress({ longRun }: { readonly longRun: LongRun }) {
+function Progress({ longRun }: { readonly longRun: LongRunEstimator }) {
   const { replications = 0, isFinal = false } = longRun.estimate.value ?? {};
   if (isFinal) return `${formatCount(replications)} replications, same result as quorate run`;
   if (!longRun.isWorking.value)

@@ -6,7 +6,11 @@ import { useComputed } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { withNoBreakSpaces } from "../../../report/document/document.ts";
 import { mergedEventLines } from "../../../report/narrative/event-text.ts";
-import { downtimeText, headingOf, type TimeSegment } from "../../../report/narrative/incident-narrative.ts";
+import {
+  downtimeText,
+  headingOf,
+  type IncidentSegment,
+} from "../../../report/narrative/incident-narrative.ts";
 import { repairLines, statusLines } from "../../../report/narrative/status.ts";
 import { countUpTo } from "../../../report/timeline/time-scale.ts";
 import { blastRadiusSentences, worsenedBlastRadii } from "../../../report/topology/blast-radius.ts";
@@ -15,7 +19,7 @@ import { formatDuration, pluralize } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { KEYBOARD_HELP } from "../keys.ts";
 import { clock, session } from "../state/session.ts";
-import type { Site } from "../state/site.ts";
+import type { DisplayedSimulation } from "../state/site.ts";
 import { comparisonLabelOf } from "./choosers.tsx";
 import { InjectedFaults } from "./injected-faults.tsx";
 
@@ -24,7 +28,7 @@ const LINES_MAX = 80;
 const WORSE_MAX = 2;
 
 interface SiteProps {
-  readonly site: Site;
+  readonly site: DisplayedSimulation;
 }
 
 export function EventLog({ site }: SiteProps) {
@@ -105,7 +109,7 @@ function BlastRadiusWarning({ site }: SiteProps) {
 /**
  * Returns the timeline segments (incidents) of one simulation, and how many have begun by the playback time.
  */
-function useSegments({ recorded }: Site): [readonly TimeSegment[], number] {
+function useSegments({ recorded }: DisplayedSimulation): [readonly IncidentSegment[], number] {
   const begun = useComputed(() =>
     countUpTo(recorded.value.narrative.segments, clock.time.value, ({ start }) => start),
   );
@@ -123,7 +127,7 @@ function NextFailureButton({ site }: SiteProps) {
   );
 }
 
-function IncidentLog({ site, segment }: SiteProps & { readonly segment: TimeSegment }) {
+function IncidentLog({ site, segment }: SiteProps & { readonly segment: IncidentSegment }) {
   const { start, events, outages } = segment;
   const count = useComputed(() =>
     countUpTo(events, Math.min(clock.time.value, site.recorded.value.until), ({ time }) => time),
@@ -173,7 +177,7 @@ function IncidentLog({ site, segment }: SiteProps & { readonly segment: TimeSegm
   );
 }
 
-function EarlierIncidents({ site, current }: SiteProps & { readonly current: TimeSegment | undefined }) {
+function EarlierIncidents({ site, current }: SiteProps & { readonly current: IncidentSegment | undefined }) {
   const [segments, begun] = useSegments(site);
   const earlier = segments
     .slice(Math.max(0, begun - EARLIER_MAX), begun)

@@ -11,7 +11,7 @@ import { primaryOf } from "../../../report/topology/plan.ts";
 import { formatDuration } from "../../../text/format/format.ts";
 import { DAY, parseUnit } from "../../../text/units.ts";
 import { clock, session } from "../state/session.ts";
-import type { Site } from "../state/site.ts";
+import type { DisplayedSimulation } from "../state/site.ts";
 import { comparisonLabelOf } from "./choosers.tsx";
 import { Dialog, useAsyncResult } from "./dialog.tsx";
 
@@ -25,7 +25,7 @@ const FORECAST_AFTER_REPAIR = DAY;
 const FORECAST_MAX = 8 * DAY;
 
 interface FaultDialogProps {
-  readonly site: Site;
+  readonly site: DisplayedSimulation;
   readonly part: number;
   readonly choose: (part: number | undefined) => void;
 }
@@ -79,7 +79,7 @@ export function FaultDialog({ site, part, choose }: FaultDialogProps) {
   );
 }
 
-function describe({ plan: { model, parts, names }, moment }: Site, part: number): string {
+function describe({ plan: { model, parts, names }, moment }: DisplayedSimulation, part: number): string {
   if (part >= parts.firstDomain) {
     const { level, between } = model.domains[part - parts.firstDomain];
     const ends = between?.map((site) => model.domains[site].name);
@@ -96,7 +96,7 @@ function describe({ plan: { model, parts, names }, moment }: Site, part: number)
 }
 
 /** Returns the roles of `part` in datastores and services, such as "primary of postgres". */
-function rolesOf({ plan, moment }: Site, part: number): string[] {
+function rolesOf({ plan, moment }: DisplayedSimulation, part: number): string[] {
   const { model, parts, storageRoles } = plan;
   const inServices = (model.data ?? [])
     .filter(({ members }) => members.some((member) => parts.of(member) === part))
@@ -112,7 +112,7 @@ function rolesOf({ plan, moment }: Site, part: number): string[] {
  * instances and the failure domains that only this host needs; for an instance, its host and any nested host
  * that runs in the instance.
  */
-function relatedParts({ plan, moment: { value: moment } }: Site, part: number): number[] {
+function relatedParts({ plan, moment: { value: moment } }: DisplayedSimulation, part: number): number[] {
   const { firstInstance, firstDomain } = plan.parts;
   if (part >= firstDomain) return [];
   if (part >= firstInstance)
@@ -197,7 +197,7 @@ function FailureForm({ part, canBeDrained }: { readonly part: string; readonly c
   );
 }
 
-function Forecast({ site, action }: { readonly site: Site; readonly action: UserAction }) {
+function Forecast({ site, action }: { readonly site: DisplayedSimulation; readonly action: UserAction }) {
   const { model, fullNames } = site.plan;
   const within = Math.min(
     FORECAST_MAX,

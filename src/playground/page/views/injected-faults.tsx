@@ -11,13 +11,13 @@ import { formatDayMinute } from "../../../text/format/day-time.ts";
 import { formatDuration } from "../../../text/format/format.ts";
 import { shellWord } from "../../../text/shell-word.ts";
 import { clock, session } from "../state/session.ts";
-import type { Site } from "../state/site.ts";
+import type { DisplayedSimulation } from "../state/site.ts";
 import { Dialog, useAsyncResult } from "./dialog.tsx";
 
 /** The file name under which a scenario is downloaded. */
 const FILE = "played.yaml";
 
-export function InjectedFaults({ site }: { readonly site: Site }) {
+export function InjectedFaults({ site }: { readonly site: DisplayedSimulation }) {
   const isCopying = useSignal(false);
   if (session.faults.value.length === 0) return null;
   return (
@@ -52,7 +52,7 @@ export function InjectedFaults({ site }: { readonly site: Site }) {
   );
 }
 
-function FaultItem({ site, fault }: { readonly site: Site; readonly fault: InjectedFault }) {
+function FaultItem({ site, fault }: { readonly site: DisplayedSimulation; readonly fault: InjectedFault }) {
   const { verb, part, at, lasts, repairedAfter = lasts } = fault;
   const isActive = useComputed(() => session.activeFault(part) === fault);
   const what =
@@ -78,7 +78,7 @@ function FaultItem({ site, fault }: { readonly site: Site; readonly fault: Injec
   );
 }
 
-function exportOf({ thread, plan }: Site) {
+function exportOf({ thread, plan }: DisplayedSimulation) {
   return thread.exportYaml(session.faults.value.filter(({ part }) => plan.fullNames.includes(part)));
 }
 
@@ -94,7 +94,7 @@ export function DownloadScenarioButton({ text }: { readonly text: () => Promise<
   );
 }
 
-function Script({ site, onClose }: { readonly site: Site; readonly onClose: () => void }) {
+function Script({ site, onClose }: { readonly site: DisplayedSimulation; readonly onClose: () => void }) {
   const { seed, replication, branch } = session.choices.value.history;
   const exported = useAsyncResult(() => exportOf(site), "");
   const area = useRef<HTMLTextAreaElement>(null);

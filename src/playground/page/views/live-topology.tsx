@@ -11,7 +11,7 @@ import { Picture } from "../../../report/topology/picture.tsx";
 import { partAndItsDependencies } from "../../margin.ts";
 import { moveFocus } from "../keys.ts";
 import { clock } from "../state/session.ts";
-import type { Site } from "../state/site.ts";
+import type { DisplayedSimulation } from "../state/site.ts";
 import { comparisonLabelOf } from "./choosers.tsx";
 import { FaultDialog } from "./fault-dialog.tsx";
 
@@ -19,7 +19,7 @@ export function LiveTopology({
   site,
   pointed,
 }: {
-  readonly site: Site;
+  readonly site: DisplayedSimulation;
   readonly pointed: number | undefined;
 }) {
   const { plan } = site;
@@ -28,7 +28,9 @@ export function LiveTopology({
   const chosen = useSignal<number | undefined>(undefined);
   const needed = useMemo(
     () =>
-      pointed === undefined ? undefined : new Set(partAndItsDependencies(plan, { kind: "service", index: pointed })),
+      pointed === undefined
+        ? undefined
+        : new Set(partAndItsDependencies(plan, { kind: "service", index: pointed })),
     [plan, pointed],
   );
   const toggle = (box: Box) => {

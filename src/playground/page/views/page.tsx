@@ -7,7 +7,7 @@ import { servicesDownText } from "../../../report/narrative/status.ts";
 import { formatDuration } from "../../../text/format/format.ts";
 import { Services, Title, Warning } from "../../services.tsx";
 import { clock, session } from "../state/session.ts";
-import type { Site } from "../state/site.ts";
+import type { DisplayedSimulation } from "../state/site.ts";
 import { ScenarioEditor } from "./changes.tsx";
 import { Choosers, comparisonLabelOf } from "./choosers.tsx";
 import { Dock } from "./dock.tsx";
@@ -64,7 +64,7 @@ function Problem() {
   );
 }
 
-function Pane({ site }: { readonly site: Site }) {
+function Pane({ site }: { readonly site: DisplayedSimulation }) {
   const pointed = useSignal<number | undefined>(undefined);
   const { plan, begun } = site;
   const moment = site.moment.value;
@@ -99,7 +99,7 @@ function Pane({ site }: { readonly site: Site }) {
   );
 }
 
-function Since({ site, service }: { readonly site: Site; readonly service: number }) {
+function Since({ site, service }: { readonly site: DisplayedSimulation; readonly service: number }) {
   const { name } = site.plan.model.services[service];
   const text = useComputed(() => {
     const time = clock.time.value;

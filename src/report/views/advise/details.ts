@@ -8,7 +8,7 @@ import { formatRoughValue } from "../../../text/format/rough.ts";
 import {
   type Blocks,
   code,
-  numeric,
+  numericColumn,
   quiet,
   type Section,
   section,
@@ -18,7 +18,7 @@ import {
 import { allChanges, formatAmount, formatSaving, moneyScaleOf, statusText } from "./phrases.ts";
 import { effectSentences } from "./summary.ts";
 
-export const NAMES_NOTE =
+export const PLACEHOLDER_NOTE =
   "quorate never runs these commands. Replace the placeholders in capitals, such as NAMESPACE or NAME_OF_web-1; quorate import supplies most real names. If Helm, an operator or GitOps manages an object, make the change there.";
 
 export const OVERLAP_NOTE = "Savings overlap, so never add them up.";
@@ -74,13 +74,13 @@ export function allChangesTable(advice: Advice): Blocks {
   return table("All changes that were tried", allChanges(advice), [
     ["change", ({ title }) => title],
     [{ title: "kind", isOptional: true }, ({ kind }) => kind],
-    [numeric("saves per year"), ({ saving_s_per_year }) => formatSaving(saving_s_per_year)],
+    [numericColumn("saves per year"), ({ saving_s_per_year }) => formatSaving(saving_s_per_year)],
     [
-      { ...numeric("worth per year"), isOptional: true },
+      { ...numericColumn("worth per year"), isOptional: true },
       ({ value_per_year: value }) => value !== null && Number(value.lower) > 0 && formatAmount(value, scale),
     ],
     [
-      { ...numeric("costs per year"), isOptional: true },
+      { ...numericColumn("costs per year"), isOptional: true },
       ({ cost_per_year: cost }) => (cost ? formatRoughValue(cost, scale) : undefined),
     ],
     ["outcome", statusText],

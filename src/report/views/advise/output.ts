@@ -4,11 +4,17 @@ import { join } from "node:path";
 import type { Advice, AdvisedChange } from "../../../analysis/advise/advice.ts";
 import { ADVISED_FILE } from "../../../storage/run-folder.ts";
 import { pluralize } from "../../../text/format/format.ts";
-import { formatRoughValue, TIME } from "../../../text/format/rough.ts";
+import { formatRoughValue, TIME_SCALE } from "../../../text/format/rough.ts";
 import { shellWord } from "../../../text/shell-word.ts";
 import { type Blocks, type Document, quiet, section, text } from "../../document/document.ts";
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
-import { allChangesTable, changeSection, describedChanges, NAMES_NOTE, OVERLAP_NOTE } from "./details.ts";
+import {
+  allChangesTable,
+  changeSection,
+  describedChanges,
+  OVERLAP_NOTE,
+  PLACEHOLDER_NOTE,
+} from "./details.ts";
 import {
   amountText,
   costSentence,
@@ -20,7 +26,7 @@ import {
   statusText,
 } from "./phrases.ts";
 import { briefRemainingRisks, remainingRisksSection } from "./remaining-risks.ts";
-import { adviceTitle, fewerHostsSentence, intervalNote, overview, sloLines } from "./summary.ts";
+import { adviceOverview, adviceTitle, fewerHostsSentence, intervalNote, sloLines } from "./summary.ts";
 import { briefUnreplicated, unreplicatedSection } from "./unreplicated.ts";
 
 /**
@@ -49,14 +55,14 @@ export function adviceOutput(
   if (full || markdown) {
     const changes = describedChanges(advice).map((change) => changeSection(change, advice));
     const notes = text(
-      changes.length > 0 && quiet(NAMES_NOTE),
+      changes.length > 0 && quiet(PLACEHOLDER_NOTE),
       quiet(`${intervalNote(advice)} ${OVERLAP_NOTE}`),
       hasVariants && quiet(check),
     );
     return {
       title,
       blocks: [
-        overview(advice),
+        adviceOverview(advice),
         conclusions,
         importGapsSection(advice.diagnostics, "", advice.services),
         remainingRisksSection(advice),
@@ -85,7 +91,7 @@ export function adviceOutput(
   return {
     title,
     blocks: [
-      overview(advice),
+      adviceOverview(advice),
       planBlocks(advice),
       !isLong && [alternativesBlock(advice), remainingRisksSection(advice)],
       closing,
@@ -163,7 +169,7 @@ function rejectedSentences({ plan, alternatives, rejected }: Advice, isBrief: bo
     ...(useless.length === 0 || isBrief
       ? []
       : [
-          `Little or no gain${most >= 1 ? ` (at most ${formatRoughValue(most, TIME)} each)` : ""}: ${entries.slice(0, SHOWN.entries).join(", ")}${more}.`,
+          `Little or no gain${most >= 1 ? ` (at most ${formatRoughValue(most, TIME_SCALE)} each)` : ""}: ${entries.slice(0, SHOWN.entries).join(", ")}${more}.`,
         ]),
     ...stopping
       .slice(0, SHOWN.stopping)
@@ -171,7 +177,7 @@ function rejectedSentences({ plan, alternatives, rejected }: Advice, isBrief: bo
     ...(worst === undefined
       ? []
       : [
-          `Do not ${lowercaseFirst(worst.title)}: it adds ${formatRoughValue(-worst.saving_s_per_year.estimate, TIME)} a year.${harmful.length > 1 ? ` The report lists ${pluralize(harmful.length - 1, "more harmful change")}.` : ""}`,
+          `Do not ${lowercaseFirst(worst.title)}: it adds ${formatRoughValue(-worst.saving_s_per_year.estimate, TIME_SCALE)} a year.${harmful.length > 1 ? ` The report lists ${pluralize(harmful.length - 1, "more harmful change")}.` : ""}`,
         ]),
   ];
 }

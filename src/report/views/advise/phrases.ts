@@ -1,20 +1,28 @@
 /** Formats the figures of advice, for both the terminal and the report. */
-import type { Advice, AdvisedAmount, AdvisedChange, AdvisedSaving } from "../../../analysis/advise/advice.ts";
+import type {
+  Advice,
+  AdviceEstimate,
+  AdvisedChange,
+  AdvisedSaving,
+} from "../../../analysis/advise/advice.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
-import { flooredText } from "../../../text/format/floored.ts";
-import { type Formatted, formatWholePercent } from "../../../text/format/format.ts";
+import { flooredDowntimeText } from "../../../text/format/floored.ts";
+import { type FormattedEstimate, formatWholePercent } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import {
   formatRoughInterval,
   formatRoughValue,
   joinEstimateAndInterval,
-  money,
-  type Scale,
-  TIME,
-  UNITLESS,
+  moneyScale,
+  TIME_SCALE,
+  UNITLESS_SCALE,
+  type UnitScale,
 } from "../../../text/format/rough.ts";
 
-export function formatAmount({ estimate, lower, upper }: AdvisedAmount, scale: Scale = TIME): Formatted {
+export function formatAmount(
+  { estimate, lower, upper }: AdviceEstimate,
+  scale: UnitScale = TIME_SCALE,
+): FormattedEstimate {
   return formatRoughInterval({ estimate, lower: lower ?? -Infinity, upper: upper ?? Infinity }, scale);
 }
 
@@ -22,31 +30,31 @@ export function formatAmount({ estimate, lower, upper }: AdvisedAmount, scale: S
  * Formats a total downtime per year. Returns the text `exact`, or a bound such as `< 1 s` if the downtime is
  * below `DOWNTIME_FLOOR`.
  */
-export function downtimeText(amount: AdvisedAmount, exact = amountText(amount)): string {
-  return flooredText(amount.estimate, exact);
+export function downtimeText(amount: AdviceEstimate, exact = amountText(amount)): string {
+  return flooredDowntimeText(amount.estimate, exact);
 }
 
-export function amountText(amount: AdvisedAmount, scale: Scale = TIME): string {
+export function amountText(amount: AdviceEstimate, scale: UnitScale = TIME_SCALE): string {
   return joinEstimateAndInterval(formatAmount(amount, scale));
 }
 
 /** Formats a saving of downtime without negative figures or fractions of a second. */
-export function formatSaving(saving: AdvisedAmount): Formatted {
+export function formatSaving(saving: AdviceEstimate): FormattedEstimate {
   const { estimate, lower, upper } = saving;
-  const plain = (words: string): Formatted => ({ estimate: words, interval: "" });
-  if (estimate <= -1 && Number(upper) < 0) return plain(`adds ${formatRoughValue(-estimate, TIME)}`);
+  const plain = (words: string): FormattedEstimate => ({ estimate: words, interval: "" });
+  if (estimate <= -1 && Number(upper) < 0) return plain(`adds ${formatRoughValue(-estimate, TIME_SCALE)}`);
   if (estimate < 1 && !(lower === null && Number(upper) >= 1))
     return plain(Number(lower) > 0 ? "< 1\u00a0s" : "nothing");
   if (Number(lower) > 0) return formatAmount(saving);
-  return plain(`up to ${formatRoughValue(upper ?? estimate, TIME)}`);
+  return plain(`up to ${formatRoughValue(upper ?? estimate, TIME_SCALE)}`);
 }
 
-export function savingText(saving: AdvisedAmount): string {
+export function savingText(saving: AdviceEstimate): string {
   return joinEstimateAndInterval(formatSaving(saving));
 }
 
-export function moneyScaleOf({ currency }: Pick<Advice, "currency">): Scale {
-  return money(currency ?? "");
+export function moneyScaleOf({ currency }: Pick<Advice, "currency">): UnitScale {
+  return moneyScale(currency ?? "");
 }
 
 export function allChanges({ plan, alternatives, rejected }: Advice): AdvisedChange[] {
@@ -83,7 +91,7 @@ export function dataLossSentence({ data_loss_saving_s_per_year: data }: AdvisedS
   if (data === null) return undefined;
   if (Number(data.lower) > 0) return `It reduces data loss by ${amountText(data)} a year.`;
   return Number(data.upper) < 0
-    ? `It increases data loss by ${formatRoughValue(-data.estimate, TIME)} a year.`
+    ? `It increases data loss by ${formatRoughValue(-data.estimate, TIME_SCALE)} a year.`
     : undefined;
 }
 
@@ -97,8 +105,8 @@ export function hazardSentence({ hazard }: AdvisedChange): string | undefined {
   if (rate === null) return `It adds no downtime if ${event}.`;
   if (rate === 0) return `It adds downtime if ${event}.`;
   const rare =
-    rate > 0.75 ? "one event a year" : `one event in ${formatRoughValue(1 / rate, UNITLESS)} years`;
-  const events = rate >= 1.5 ? `${formatRoughValue(rate, UNITLESS)} events a year` : rare;
+    rate > 0.75 ? "one event a year" : `one event in ${formatRoughValue(1 / rate, UNITLESS_SCALE)} years`;
+  const events = rate >= 1.5 ? `${formatRoughValue(rate, UNITLESS_SCALE)} events a year` : rare;
   return `The saving would be canceled by ${events} in which ${event}. The scenario has none.`;
 }
 

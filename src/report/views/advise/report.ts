@@ -3,7 +3,7 @@
 import type { Advice, AdvisedChange } from "../../../analysis/advise/advice.ts";
 import { ADVISED_FILE, SCENARIO_FILE } from "../../../storage/run-folder.ts";
 import { CHANGE_KINDS } from "../../../tables/schemas/advice.ts";
-import { formatRoughValue, TIME } from "../../../text/format/rough.ts";
+import { formatRoughValue, TIME_SCALE } from "../../../text/format/rough.ts";
 import { shellWord } from "../../../text/shell-word.ts";
 import { type CostPoint, drawCosts } from "../../charts/index.ts";
 import {
@@ -22,13 +22,13 @@ import {
   allChangesTable,
   changeSection,
   describedChanges,
-  NAMES_NOTE,
   OVERLAP_NOTE,
+  PLACEHOLDER_NOTE,
   patchText,
 } from "./details.ts";
 import { downtimeText, moneyScaleOf } from "./phrases.ts";
 import { remainingRisksSection } from "./remaining-risks.ts";
-import { adviceTitle, fewerHostsSentence, intervalNote, overview, sloLines } from "./summary.ts";
+import { adviceOverview, adviceTitle, fewerHostsSentence, intervalNote, sloLines } from "./summary.ts";
 import { unreplicatedSection } from "./unreplicated.ts";
 
 export function adviceReport(advice: Advice): Document {
@@ -42,7 +42,7 @@ export function adviceReport(advice: Advice): Document {
     blocks: [
       section(
         { id: "summary", title: "Summary" },
-        overview(advice),
+        adviceOverview(advice),
         text(
           ...sloLines(advice),
           fewerHostsSentence(advice),
@@ -51,13 +51,13 @@ export function adviceReport(advice: Advice): Document {
         costFigure(advice),
         text(quiet(`${intervalNote(advice)} ${OVERLAP_NOTE}`)),
       ),
-      section({ id: "plan", title: "Plan" }, plan.length > 0 && text(NAMES_NOTE), sections(plan)),
+      section({ id: "plan", title: "Plan" }, plan.length > 0 && text(PLACEHOLDER_NOTE), sections(plan)),
       remainingRisksSection(advice),
       unreplicatedSection(advice),
       importGapsSection(advice.diagnostics, "", advice.services),
       section(
         { id: "alternatives", title: "Alternatives" },
-        plan.length === 0 && others.length > 0 && text(NAMES_NOTE),
+        plan.length === 0 && others.length > 0 && text(PLACEHOLDER_NOTE),
         sections(others),
       ),
       fewer !== null &&
@@ -147,7 +147,7 @@ function costFigure(advice: Advice): Blocks {
         ? undefined
         : {
             at: budget,
-            label: `${advice.services.length > 1 ? "sum of the SLOs" : "SLO"}: ${formatRoughValue(budget, TIME)}`,
+            label: `${advice.services.length > 1 ? "sum of the SLOs" : "SLO"}: ${formatRoughValue(budget, TIME_SCALE)}`,
           },
     categories: isPriced ? undefined : CHANGE_KINDS.length + 1,
   };
@@ -171,11 +171,11 @@ function costFigure(advice: Advice): Blocks {
 }
 
 function totalText(seconds: number): string {
-  return downtimeText({ estimate: seconds, lower: null, upper: null }, formatRoughValue(seconds, TIME));
+  return downtimeText({ estimate: seconds, lower: null, upper: null }, formatRoughValue(seconds, TIME_SCALE));
 }
 
 function changeText(seconds: number): string {
   return Math.abs(seconds) < 1
     ? "the same"
-    : `${formatRoughValue(Math.abs(seconds), TIME)} ${seconds < 0 ? "less" : "more"}`;
+    : `${formatRoughValue(Math.abs(seconds), TIME_SCALE)} ${seconds < 0 ? "less" : "more"}`;
 }

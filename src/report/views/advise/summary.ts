@@ -1,11 +1,11 @@
 /** The parts of the advice that the terminal summary and the HTML report share. */
 
-import type { Advice, AdvisedChange, AdvisedSet } from "../../../analysis/advise/advice.ts";
+import type { Advice, AdvisedChange, SloMeetingChangeSet } from "../../../analysis/advise/advice.ts";
 import { pluralize } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { nameList } from "../../../text/format/name-list.ts";
-import { formatRoughValue, TIME } from "../../../text/format/rough.ts";
+import { formatRoughValue, TIME_SCALE } from "../../../text/format/rough.ts";
 import { type Blocks, type Line, text, warn } from "../../document/document.ts";
 import { AT_ASSUMED_RATES } from "../verdict.ts";
 import {
@@ -27,7 +27,7 @@ export function adviceTitle(advice: Advice): string {
 }
 
 /** Returns the overview of the advice: the current downtime and SLO verdicts, and what the plan achieves. */
-export function overview(advice: Advice): Blocks {
+export function adviceOverview(advice: Advice): Blocks {
   const { services, downtime_s_per_year: now, total, plan, interrupted, untried } = advice;
   const names = nameList(services, 2, " and ");
   const isConfirmed =
@@ -129,7 +129,7 @@ export function sloLines(advice: Advice): (Line | string)[] {
 
 function setSentence(
   subject: string,
-  { changes, verdict, cost_per_year: cost }: AdvisedSet,
+  { changes, verdict, cost_per_year: cost }: SloMeetingChangeSet,
   advice: Advice,
 ): string {
   const steps = changes.flatMap((id) => advice.plan.findIndex((step) => step.id === id) + 1 || []);
@@ -163,7 +163,7 @@ export function fewerHostsSentence(advice: Advice): string | undefined {
   const added =
     lower === null || lower >= 0
       ? "adds no downtime"
-      : `adds at most ${formatRoughValue(-lower, TIME)} of downtime a year`;
+      : `adds at most ${formatRoughValue(-lower, TIME_SCALE)} of downtime a year`;
   const saved = cost === null ? "" : `saves ${formatRoughValue(-cost, moneyScaleOf(advice))} a year and `;
   return `${plan.length > 0 ? "With the plan, " : ""}${hostCount("needed")} hosts instead of ${hostCount("hosts")} in ${names} carry the peak load${holds}. That ${saved}${added}.`;
 }

@@ -4,12 +4,12 @@ import { quantityIn } from "../../../analysis/study/design-inputs.ts";
 import type { GridParameter } from "../../../analysis/study/grid.ts";
 import { SENSITIVITY_REPLICATIONS_MIN } from "../../../analysis/sweep/sensitivity.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
-import { formatRoughValue, TIME } from "../../../text/format/rough.ts";
+import { formatRoughValue, TIME_SCALE } from "../../../text/format/rough.ts";
 import { type Blocks, quiet, text, warn } from "../../document/document.ts";
 import {
   effectTable,
   largestEffectSentence,
-  type Ranking,
+  type ParameterRanking,
   rankingOf,
   type SensitivityData,
 } from "../sweep/sensitivity.ts";
@@ -25,7 +25,7 @@ function dataOf(
   return { sensitivities, run: { services, confidence: run.confidence, parameters: named } };
 }
 
-function rankings(grid: GridEffects, runs: readonly Result[]): Ranking[] {
+function rankings(grid: GridEffects, runs: readonly Result[]): ParameterRanking[] {
   return grid.services.flatMap((service) => rankingOf(dataOf(grid, runs), service) ?? []);
 }
 
@@ -74,6 +74,6 @@ function meansText({ values, levels }: GridParameter, service: string, runs: rea
       return { value, mean: own.reduce((sum, downtime) => sum + downtime, 0) / own.length };
     })
     .sort((a, b) => (quantityIn(a.value)?.value ?? 0) - (quantityIn(b.value)?.value ?? 0));
-  const texts = means.map(({ value, mean }) => `${formatRoughValue(mean, TIME)} with ${value}`);
+  const texts = means.map(({ value, mean }) => `${formatRoughValue(mean, TIME_SCALE)} with ${value}`);
   return (texts.length > VALUES_MAX ? [texts[0], "…", texts[texts.length - 1]] : texts).join(", ");
 }

@@ -12,13 +12,13 @@ import {
   type Cell,
   groupedTable,
   type Line,
-  numeric,
+  numericColumn,
   type TableBlock,
   text,
   warn,
 } from "../../document/document.ts";
 import { costTable } from "../compare/costs.ts";
-import { largestShare, sideBySideSection } from "../compare/side-by-side.ts";
+import { largestCauseCell, sideBySideSection } from "../compare/side-by-side.ts";
 import { areAllScripted, SCREEN_ROWS, servicesThatFitTable } from "../compare/summary.ts";
 import { omittedCausesLine } from "../omissions.ts";
 import { budgetRows, budgetTable } from "../run/budgets.ts";
@@ -159,10 +159,10 @@ export function verdictsTable(
     ["scenario", scenarioCell],
     ["service", ({ result, service }) => nameCell(result, service)],
     ["SLO", sloCell],
-    [numeric(withConfidenceLevel("downtime per year", rows[0].result.run)), batchDowntimeCell],
-    [numeric("degraded per year"), batchDegradedCell],
+    [numericColumn(withConfidenceLevel("downtime per year", rows[0].result.run)), batchDowntimeCell],
+    [numericColumn("degraded per year"), batchDegradedCell],
     [
-      numeric("chance of data loss per year"),
+      numericColumn("chance of data loss per year"),
       ({
         result,
         service: {
@@ -172,7 +172,7 @@ export function verdictsTable(
     ],
     [
       { title: "main root cause", isOptional: true },
-      ({ service }) => largestShare(service.shares.downtime_share),
+      ({ service }) => largestCauseCell(service.shares.downtime_share),
     ],
   ]);
 }

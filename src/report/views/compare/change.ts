@@ -1,7 +1,7 @@
 /** Formats the change in a metric between a variant and the baseline. */
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { Estimate } from "../../../text/format/format.ts";
-import { formatRoughInterval, roughChance, type Scale } from "../../../text/format/rough.ts";
+import { formatRoughInterval, roughChance, type UnitScale } from "../../../text/format/rough.ts";
 import type { Cell } from "../../document/document.ts";
 
 /** The wording of each verdict on a difference between variants, in all output formats. */
@@ -33,7 +33,7 @@ export function mapEstimate({ estimate, lower, upper }: Estimate, map: (value: n
 export function changeCell(
   pairs: readonly Difference[],
   name: string,
-  scale: Scale,
+  scale: UnitScale,
   factor = 1,
 ): Cell | undefined {
   if (pairs[0]?.than === name) return { estimate: "baseline", interval: "", tone: "quiet" };
@@ -55,7 +55,7 @@ export function changeCell(
  * Formats the share of uncertain-parameter samples in which variant `name` beats the baseline, if any were
  * drawn.
  */
-export function chanceOfBetter(pairs: readonly Difference[], name: string): string | undefined {
+export function chanceOfBetterText(pairs: readonly Difference[], name: string): string | undefined {
   const change = differenceFromBaseline(pairs, name);
   if (change === undefined || change.verdict === "alike" || Number.isNaN(change.chance_better))
     return undefined;

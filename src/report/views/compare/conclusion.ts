@@ -8,7 +8,7 @@ import {
   formatRoughInterval,
   formatRoughValue,
   joinEstimateAndInterval,
-  TIME,
+  TIME_SCALE,
 } from "../../../text/format/rough.ts";
 import { chanceText } from "./change.ts";
 import { lossClause, servicesLosingMoreData } from "./data-loss.ts";
@@ -103,7 +103,7 @@ function degradedCaveats(
       .flatMap((other) => servicesDegradedLonger(own, leader, other).map(({ excess }) => ({ other, excess })))
       .sort((a, b) => b.excess.estimate - a.excess.estimate);
     if (most === undefined) return [];
-    const excess = joinEstimateAndInterval(formatRoughInterval(most.excess, TIME));
+    const excess = joinEstimateAndInterval(formatRoughInterval(most.excess, TIME_SCALE));
     return `The service is degraded ${excess} longer per year in ${leader} than in ${most.other}.`;
   });
 }
@@ -171,7 +171,7 @@ function beatenSentence(pairwise: VariantPairs, beaten: string, others: readonly
 }
 
 function savedText(pairwise: VariantPairs, better: string, worse: string): string {
-  return joinEstimateAndInterval(formatRoughInterval(pairwise.saved(better, worse), TIME));
+  return joinEstimateAndInterval(formatRoughInterval(pairwise.saved(better, worse), TIME_SCALE));
 }
 
 function confidenceText({ confidence }: Difference): string {
@@ -201,7 +201,7 @@ function boundText(undecided: readonly Difference[]): string {
   const bound =
     undecided.length === 1
       ? `${first.variant} changes the ${measureOf(first)} of ${first.than} by ${joinEstimateAndInterval(formatDurationChange(first))}`
-      : `any two of them differ by less than ${formatRoughValue(largest, TIME)} per year`;
+      : `any two of them differ by less than ${formatRoughValue(largest, TIME_SCALE)} per year`;
   return `: ${bound}, ${confidenceText(first)}`;
 }
 

@@ -7,17 +7,17 @@ import {
   formatRoughInterval,
   formatRoughValue,
   joinEstimateAndInterval,
-  money,
-  type Scale,
-  TIME,
+  moneyScale,
+  TIME_SCALE,
+  type UnitScale,
 } from "../../../text/format/rough.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
-import { numeric, type TableBlock, table } from "../../document/document.ts";
+import { numericColumn, type TableBlock, table } from "../../document/document.ts";
 import { withConfidenceLevel } from "../services.ts";
 import { chanceText, changeCell, mapEstimate } from "./change.ts";
 import { lossClause, servicesLosingMoreData } from "./data-loss.ts";
-import { type DegradedExcess, servicesDegradedLonger } from "./degraded.ts";
+import { type ExtraDegradedTime, servicesDegradedLonger } from "./degraded.ts";
 
 export function costTable(
   runs: readonly Result[],
@@ -25,16 +25,16 @@ export function costTable(
 ): TableBlock | undefined {
   const cost = runs.find(({ run }) => run.cost !== undefined)?.run.cost;
   if (cost === undefined) return undefined;
-  const scale = money(cost.currency);
+  const scale = moneyScale(cost.currency);
   const pairs = differences.filter(({ metric }) => metric === "cost_in_all");
   return table("The cost of each variant", runs, [
     [differences.length > 0 ? "variant" : "scenario", ({ run }) => run.scenario.name],
     [
-      numeric(`cost over ${formatSpan(cost.period_s)}`),
+      numericColumn(`cost over ${formatSpan(cost.period_s)}`),
       (result) => formatRoughValue(priceOf(result), scale, 3),
     ],
     [
-      numeric(withConfidenceLevel("cost including downtime", runs[0].run)),
+      numericColumn(withConfidenceLevel("cost including downtime", runs[0].run)),
       (result) => {
         const downtime = result.cost.cost_downtime_period;
         return (
@@ -46,7 +46,7 @@ export function costTable(
         );
       },
     ],
-    [numeric("change vs\u00a0baseline"), ({ run }) => changeCell(pairs, run.scenario.name, scale)],
+    [numericColumn("change vs\u00a0baseline"), ({ run }) => changeCell(pairs, run.scenario.name, scale)],
   ]);
 }
 
@@ -66,7 +66,7 @@ export function breakEvenLines(
 ): string[] {
   const cost = runs.find(({ run }) => run.cost !== undefined)?.run.cost;
   if (cost === undefined) return [];
-  const scale = money(cost.currency);
+  const scale = moneyScale(cost.currency);
   const [baseline, ...others] = runs.map((result) => ({
     name: result.run.scenario.name,
     price: priceOf(result),
@@ -103,9 +103,9 @@ export function breakEvenLines(
  * Returns a sentence on how much longer a service is degraded in `variant` than in `other`, or an empty
  * string if `found` is undefined.
  */
-function degradedText(found: DegradedExcess | undefined, variant: string, other: string): string {
+function degradedText(found: ExtraDegradedTime | undefined, variant: string, other: string): string {
   if (found === undefined) return "";
-  const excess = joinEstimateAndInterval(formatRoughInterval(found.excess, TIME));
+  const excess = joinEstimateAndInterval(formatRoughInterval(found.excess, TIME_SCALE));
   return ` Service ${found.service} is degraded ${excess} longer in ${variant} than in ${other}, which the costs leave out.`;
 }
 
@@ -128,7 +128,7 @@ function breakEvenPrice(
   extra: number,
   avoided: Estimate,
   chance: number,
-  scale: Scale,
+  scale: UnitScale,
   isPartial: boolean,
 ): string {
   if (avoided.estimate <= 0) return " and does not reduce the cost of downtime.";
@@ -144,7 +144,7 @@ function breakEvenPrice(
 /**
  * States the hourly downtime cost at which the `extra` price pays off, given the `hours` of downtime saved.
  */
-function breakEvenRate(extra: number, hours: Estimate, service: string, scale: Scale): string {
+function breakEvenRate(extra: number, hours: Estimate, service: string, scale: UnitScale): string {
   if (!(hours.lower > 0)) return ` and does not significantly reduce the downtime of ${service}.`;
   const rate = formatRoughInterval(
     mapEstimate(hours, (avoided) => extra / avoided),

@@ -1,13 +1,13 @@
 /** The caveats that a difference in data loss adds to conclusions about downtime and cost. */
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { Estimate } from "../../../text/format/format.ts";
-import { formatRoughInterval, joinEstimateAndInterval, TIME } from "../../../text/format/rough.ts";
+import { formatRoughInterval, joinEstimateAndInterval, TIME_SCALE } from "../../../text/format/rough.ts";
 import { VariantPairs } from "./variant-pairs.ts";
 
 /** The smallest additional data loss that adds a caveat to a conclusion, in seconds of writes per year. */
 const MENTIONED_MIN = 1;
 
-export interface LossExcess {
+export interface ExtraDataLoss {
   readonly service: string;
   /** The additional period of lost writes, in seconds per year. */
   readonly excess: Estimate;
@@ -18,7 +18,7 @@ export function servicesLosingMoreData(
   differences: readonly Difference[],
   variant: string,
   other: string,
-): LossExcess[] {
+): ExtraDataLoss[] {
   const rows = differences.filter(({ metric }) => metric === "data_lost_per_year");
   return [...new Set(rows.map(({ service }) => service))]
     .flatMap((service) => {
@@ -32,6 +32,6 @@ export function servicesLosingMoreData(
 /**
  * Returns the message that follows the name of a service that loses more data in `variant` than in `other`.
  */
-export function lossClause({ excess }: LossExcess, variant: string, other: string): string {
-  return `loses ${joinEstimateAndInterval(formatRoughInterval(excess, TIME))} more of its writes per year in ${variant} than in ${other}`;
+export function lossClause({ excess }: ExtraDataLoss, variant: string, other: string): string {
+  return `loses ${joinEstimateAndInterval(formatRoughInterval(excess, TIME_SCALE))} more of its writes per year in ${variant} than in ${other}`;
 }

@@ -2,7 +2,7 @@
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
-import { formatRoughInterval, formatRoughValue, TIME } from "../../../text/format/rough.ts";
+import { formatRoughInterval, formatRoughValue, TIME_SCALE } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import type { Cell } from "../../document/document.ts";
 import { DEGRADED_SHOWN_MIN } from "../services.ts";
@@ -13,7 +13,7 @@ import { VariantPairs } from "./variant-pairs.ts";
  * Returns whether the named service was degraded for at least `DEGRADED_SHOWN_MIN` seconds per year in any of
  * `runs`.
  */
-export function isDegraded(runs: readonly Result[], service: string): boolean {
+export function isDegradedInAnyRun(runs: readonly Result[], service: string): boolean {
   return runs.some(({ services }) =>
     services.some(
       ({ name, metrics }) =>
@@ -27,14 +27,14 @@ export function degradedCell({ metrics, observed }: ServiceResult, isScript: boo
   const degraded = metrics.degraded_per_year;
   if (degraded === undefined) return "none seen";
   return isScript
-    ? formatRoughValue((degraded.estimate * observed) / YEAR, TIME)
-    : formatRoughInterval(degraded, TIME);
+    ? formatRoughValue((degraded.estimate * observed) / YEAR, TIME_SCALE)
+    : formatRoughInterval(degraded, TIME_SCALE);
 }
 
 /** Extra degraded time of this many seconds per year is mentioned even if it is not yet significant. */
 const MENTIONED_MIN = 60;
 
-export interface DegradedExcess {
+export interface ExtraDegradedTime {
   readonly service: string;
   /**
    * The additional degraded time, in seconds per `period` of `servicesDegradedLonger`, which is a year by
@@ -52,7 +52,7 @@ export function servicesDegradedLonger(
   variant: string,
   other: string,
   period = YEAR,
-): DegradedExcess[] {
+): ExtraDegradedTime[] {
   const rows = differences.filter(({ metric }) => metric === "degraded_per_year");
   return [...new Set(rows.map(({ service }) => service))]
     .flatMap((service) => {

@@ -4,10 +4,10 @@ import {
   COMPARED_LOSS_METRICS,
   COMPARED_PLATFORM_METRICS,
   COMPARED_SERVICE_METRICS,
-  WINDOW_BREACH,
+  COMPARED_WINDOW_METRICS,
 } from "../../../analysis/compare/compared-metrics.ts";
 import type { Difference } from "../../../analysis/compare/comparison.ts";
-import { formatRareChange } from "../../../text/format/chance.ts";
+import { formatRareChanceDifference } from "../../../text/format/chance.ts";
 import {
   formatCount,
   formatDurationChange,
@@ -15,13 +15,13 @@ import {
   formatNumberChange,
   formatWholePercent,
 } from "../../../text/format/format.ts";
-import { formatRoughInterval, joinEstimateAndInterval, PERCENT } from "../../../text/format/rough.ts";
+import { formatRoughInterval, joinEstimateAndInterval, PERCENT_SCALE } from "../../../text/format/rough.ts";
 import { drawIntervals, type IntervalRow } from "../../charts/index.ts";
 import {
   type Figure,
   figure,
   groupedTable,
-  numeric,
+  numericColumn,
   quiet,
   type Section,
   section,
@@ -78,8 +78,8 @@ export function differencesFigure(
 
 function changeText(change: Difference): { readonly estimate: string; readonly interval: string } {
   if (change.verdict === "alike") return DIFFERENCE_VERDICTS.alike;
-  if (change.metric === "chance_of_data_loss") return formatRareChange(change);
-  if (change.unit === "1") return formatRoughInterval(change, PERCENT, "+");
+  if (change.metric === "chance_of_data_loss") return formatRareChanceDifference(change);
+  if (change.unit === "1") return formatRoughInterval(change, PERCENT_SCALE, "+");
   return change.unit === "s/year" ? formatDurationChange(change) : formatNumberChange(change);
 }
 
@@ -98,7 +98,7 @@ export function differencesSection({ runs, differences }: ComparedRuns): Section
   const groups = [...services].flatMap((service) =>
     Object.entries({
       ...COMPARED_SERVICE_METRICS,
-      ...WINDOW_BREACH,
+      ...COMPARED_WINDOW_METRICS,
       ...COMPARED_LOSS_METRICS,
       ...COMPARED_PLATFORM_METRICS,
     }).map(([metric, { label }]) => ({
@@ -119,14 +119,14 @@ export function differencesSection({ runs, differences }: ComparedRuns): Section
     ),
     groupedTable("Differences between variants", groups, [
       ["pair", pairName],
-      [numeric(withConfidenceLevel("difference", { confidence })), changeText],
+      [numericColumn(withConfidenceLevel("difference", { confidence })), changeText],
       ["verdict", ({ verdict }) => DIFFERENCE_VERDICTS[verdict]],
       [
-        numeric("variance reduction"),
+        numericColumn("variance reduction"),
         ({ variance_saved: share }) => !Number.isNaN(share) && formatWholePercent(share),
       ],
       [
-        numeric("replications needed"),
+        numericColumn("replications needed"),
         ({ replications_needed: count }) =>
           Number.isFinite(count) && formatCount(Number(count.toPrecision(2))),
       ],

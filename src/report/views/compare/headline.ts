@@ -13,7 +13,7 @@ import type { ComparedRuns } from "./variant-pairs.ts";
 const NAMES_MAX = 3;
 
 /** Says which rebalancing setting is recommended, or which variant has the lowest downtime. */
-export function headline(compared: ComparedRuns): string {
+export function comparisonHeadline(compared: ComparedRuns): string {
   const { runs, differences } = compared;
   const conclusions = deciding(compared, conclusionsOfRuns(runs, differences));
   if (conclusions.length === 0) return "Nothing was compared, because fewer than two variants finished";

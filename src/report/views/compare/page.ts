@@ -12,7 +12,7 @@ import { YEARS_HEADING, yearsFigure } from "../run/years.ts";
 import { sloHeadline } from "../verdict.ts";
 import { assumedRecoveryLines, engineBanner, warningsSection } from "../warnings.ts";
 import { differencesFigure, differencesSection } from "./differences.ts";
-import { headline } from "./headline.ts";
+import { comparisonHeadline } from "./headline.ts";
 import { comparedRecoverySection, hasRecoveryIn } from "./recovery.ts";
 import { sideBySideSection } from "./side-by-side.ts";
 import { areAllScripted, comparisonSummary, serviceNames, servicesThatFitTable } from "./summary.ts";
@@ -39,7 +39,7 @@ export function comparisonDocument(
       {
         id: "answer",
         label: "Overview",
-        title: differences ? headline(compared) : "Downtime of each scenario",
+        title: differences ? comparisonHeadline(compared) : "Downtime of each scenario",
       },
       hasRates && differencesFigure(compared.differences, servicesThatFitTable(runs, ROWS_MAX)),
       comparisonSummary(compared, {

@@ -6,13 +6,13 @@ import { joined } from "../../../text/format/joined.ts";
 import {
   formatRoughInterval,
   joinEstimateAndInterval,
-  PERCENT,
-  type Scale,
-  TIME,
-  UNITLESS,
+  PERCENT_SCALE,
+  TIME_SCALE,
+  UNITLESS_SCALE,
+  type UnitScale,
 } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
-import { type Blocks, type Cell, numeric, table, text } from "../../document/document.ts";
+import { type Blocks, type Cell, numericColumn, table, text } from "../../document/document.ts";
 import { withConfidenceLevel } from "../services.ts";
 import { mapEstimate } from "./change.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
@@ -28,7 +28,7 @@ export function rebalancingBlocks(compared: ComparedRuns, isScript: boolean): Bl
   if (differencesInMetric(differences, ALL_SERVICES, "migrations_per_year").length === 0) return undefined;
   const perYear = isScript ? "" : " per year";
   const hasStun = runs.some(({ platform }) => platform.stun_per_year !== undefined);
-  const total = (rate: Estimate | undefined, { run }: Result, scale: Scale) =>
+  const total = (rate: Estimate | undefined, { run }: Result, scale: UnitScale) =>
     amountCell(
       rate && mapEstimate(rate, (value) => (isScript ? (value * run.horizon_s) / YEAR : value)),
       scale,
@@ -37,21 +37,22 @@ export function rebalancingBlocks(compared: ComparedRuns, isScript: boolean): Bl
     table("Contention and migrations in each variant", runs, [
       ["variant", ({ run }) => run.scenario.name],
       [
-        numeric(withConfidenceLevel("unmet CPU demand", runs[0].run)),
-        ({ platform }) => amountCell(platform.unmet_cpu_share, PERCENT),
+        numericColumn(withConfidenceLevel("unmet CPU demand", runs[0].run)),
+        ({ platform }) => amountCell(platform.unmet_cpu_share, PERCENT_SCALE),
       ],
       [
-        numeric(`live migrations${perYear}`),
-        (result) => total(result.platform.migrations_per_year, result, UNITLESS),
+        numericColumn(`live migrations${perYear}`),
+        (result) => total(result.platform.migrations_per_year, result, UNITLESS_SCALE),
       ],
       [
-        numeric(`evictions${perYear}`),
+        numericColumn(`evictions${perYear}`),
         (result) =>
-          hasEvictions(runs) && total(result.platform.rebalancing_evictions_per_year, result, UNITLESS),
+          hasEvictions(runs) && total(result.platform.rebalancing_evictions_per_year, result, UNITLESS_SCALE),
       ],
       [
-        numeric(`stun time${perYear}`),
-        (result) => total(result.platform.stun_per_year, result, TIME)?.estimate ?? (hasStun && "none seen"),
+        numericColumn(`stun time${perYear}`),
+        (result) =>
+          total(result.platform.stun_per_year, result, TIME_SCALE)?.estimate ?? (hasStun && "none seen"),
       ],
     ]),
     text(...recommendationsOf(compared).map((advice) => recommendationText(advice, compared))),
@@ -62,7 +63,7 @@ function hasEvictions(runs: readonly Result[]): boolean {
   return runs.some(({ platform }) => Number(platform.rebalancing_evictions_per_year?.estimate) > 0);
 }
 
-function amountCell(amount: Estimate | undefined, scale: Scale): Cell | undefined {
+function amountCell(amount: Estimate | undefined, scale: UnitScale): Cell | undefined {
   return (
     amount &&
     (amount.estimate === 0 ? { estimate: "none seen", interval: "" } : formatRoughInterval(amount, scale))
@@ -100,7 +101,7 @@ export function recommendationText(
     costlier.length > 0 &&
       `${more ? `The additional ${moves} of` : "Choosing"} ${joined(costlier, more ? "and" : "or")} ${more ? "bring" : "brings"} no material gain.`,
     most !== undefined &&
-      `Service ${most.service} is degraded ${joinEstimateAndInterval(formatRoughInterval(most.excess, TIME))} longer${happened ? "" : " per year"} than in ${most.other}.`,
+      `Service ${most.service} is degraded ${joinEstimateAndInterval(formatRoughInterval(most.excess, TIME_SCALE))} longer${happened ? "" : " per year"} than in ${most.other}.`,
     !advice.is_settled &&
       `More replications may ${hasCheaper ? `show that fewer ${moves} suffice` : "change this recommendation"}.`,
   ]

@@ -1,4 +1,4 @@
-import type { Threshold } from "../../../metrics/definitions/service/thresholds.ts";
+import type { SloWithVerdict } from "../../../metrics/definitions/service/thresholds.ts";
 import { hasRecoveryFigures, type Result, type ServiceResult } from "../../../metrics/estimates/result.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
@@ -8,7 +8,7 @@ import {
   type Cell,
   type ColumnOf,
   groupedTable,
-  numeric,
+  numericColumn,
   type Section,
   section,
   type TableBlock,
@@ -28,7 +28,7 @@ export interface VariantRow {
 
 interface VariantSlos {
   readonly variant: string;
-  readonly slos: readonly Threshold[];
+  readonly slos: readonly SloWithVerdict[];
 }
 
 const KINDS = ["rto", "rpo"] as const;
@@ -44,17 +44,17 @@ export function recoveryColumns(compared: ComparedRuns, isScript: boolean): Colu
   if (isScript) return scriptRecoveryColumns(({ service }: VariantRow) => service);
   const [time, loss] = ["recovery time", "data loss"];
   return [
-    [numeric("median", time), ({ service }) => shortDuration(service.metrics.outage_duration_median)],
-    [numeric("p95", time), ({ service }) => shortDuration(service.metrics.outage_duration_p95)],
+    [numericColumn("median", time), ({ service }) => shortDuration(service.metrics.outage_duration_median)],
+    [numericColumn("p95", time), ({ service }) => shortDuration(service.metrics.outage_duration_p95)],
     [
-      numeric(withConfidenceLevel("chance in a year", compared.runs[0].run), loss),
+      numericColumn(withConfidenceLevel("chance in a year", compared.runs[0].run), loss),
       ({ service: { name, metrics } }) =>
         metrics.chance_of_data_loss
           ? formatRareChance(metrics.chance_of_data_loss)
           : hasLossIn(compared.runs, name) && "not simulated",
     ],
-    [numeric("chance vs\u00a0baseline", loss), (row) => chanceVerdict(compared, row)],
-    [numeric("mean", loss), ({ service }) => shortDuration(service.metrics.data_loss_mean)],
+    [numericColumn("chance vs\u00a0baseline", loss), (row) => chanceVerdict(compared, row)],
+    [numericColumn("mean", loss), ({ service }) => shortDuration(service.metrics.data_loss_mean)],
   ];
 }
 
@@ -127,12 +127,12 @@ export function recoverySloTable(
     [differences.length > 0 ? "variant" : "scenario", ({ variant }) => variant],
     ...KINDS.flatMap((kind): ColumnOf<Row>[] => [
       [{ title: "verdict", span: kind.toUpperCase() }, (row) => row[kind] && limitCell(row[kind])],
-      [numeric(`breach chance${period}`, kind.toUpperCase()), (row) => breachText(row[kind]?.reached)],
+      [numericColumn(`breach chance${period}`, kind.toUpperCase()), (row) => breachText(row[kind]?.reached)],
     ]),
   ]);
 }
 
-function limitCell({ recovery, verdict }: Threshold): Cell {
+function limitCell({ recovery, verdict }: SloWithVerdict): Cell {
   const { estimate, tone } = VERDICTS[verdict];
   return { estimate: `${formatRecoveryLimit(recovery?.limit ?? 0)}: ${estimate}`, interval: "", tone };
 }

@@ -3,7 +3,7 @@
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { ServiceResult } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
-import { TIME } from "../../../text/format/rough.ts";
+import { TIME_SCALE } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
   type Blocks,
@@ -11,14 +11,14 @@ import {
   type ColumnOf,
   groupedTable,
   type Line,
-  numeric,
+  numericColumn,
   quiet,
 } from "../../document/document.ts";
-import { flooredTime, hasSloBelowDowntimeFloor } from "../floor.ts";
+import { flooredDowntime, hasSloBelowDowntimeFloor } from "../floor.ts";
 import { briefDowntimeCell, downtimeCell, scriptDowntimeCell, withConfidenceLevel } from "../services.ts";
 import { qualifiedVerdictCell } from "../verdict.ts";
-import { chanceOfBetter, changeCell, differenceFromBaseline, mapEstimate } from "./change.ts";
-import { degradedCell, isDegraded } from "./degraded.ts";
+import { chanceOfBetterText, changeCell, differenceFromBaseline, mapEstimate } from "./change.ts";
+import { degradedCell, isDegradedInAnyRun } from "./degraded.ts";
 import { hasRecoveryIn, recoveryColumns, type VariantRow } from "./recovery.ts";
 import { type ComparedRuns, differencesInMetric, leadingMetric } from "./variant-pairs.ts";
 
@@ -36,22 +36,22 @@ export function serviceTables(compared: ComparedRuns, names: readonly string[], 
   const factor = ({ observed }: ServiceResult): number => (isScript ? observed / YEAR : 1);
   const change = (metric: Difference["metric"], span?: string): ColumnOf<VariantRow>[] => [
     [
-      numeric(span === undefined ? CHANGE : withConfidenceLevel(CHANGE, run), span),
+      numericColumn(span === undefined ? CHANGE : withConfidenceLevel(CHANGE, run), span),
       ({ variant, service }) => {
         const pairs = differencesInMetric(differences, service.name, metric);
         const [cell, pair] = [
-          changeCell(pairs, variant, TIME, factor(service)),
+          changeCell(pairs, variant, TIME_SCALE, factor(service)),
           differenceFromBaseline(pairs, variant),
         ];
         return cell && pair && pair.verdict !== "alike"
-          ? flooredTime(pair, cell, isScript || hasSloBelowDowntimeFloor(service))
+          ? flooredDowntime(pair, cell, isScript || hasSloBelowDowntimeFloor(service))
           : cell;
       },
     ],
     [
-      numeric("chance to beat baseline", span),
+      numericColumn("chance to beat baseline", span),
       ({ variant, service }) =>
-        chanceOfBetter(differencesInMetric(differences, service.name, metric), variant),
+        chanceOfBetterText(differencesInMetric(differences, service.name, metric), variant),
     ],
   ];
   const isTotal = (name: string): boolean => leadingMetric(differences, name) === "downtime_per_year";
@@ -61,12 +61,12 @@ export function serviceTables(compared: ComparedRuns, names: readonly string[], 
     names.filter((name) => !isTotal(name)),
     [
       [
-        numeric(`downtime${perYear}`, INFRASTRUCTURE),
+        numericColumn(`downtime${perYear}`, INFRASTRUCTURE),
         ({ service }) => shortTime(service, infrastructureDowntime(service), factor(service)),
       ],
       ...change("infrastructure_downtime_per_year", INFRASTRUCTURE),
       [
-        numeric(`total downtime${perYear}`),
+        numericColumn(`total downtime${perYear}`),
         ({ service }) => shortTime(service, service.metrics.downtime_per_year, factor(service)),
       ],
       ["SLO", ({ service }) => qualifiedVerdictCell(service)],
@@ -74,7 +74,7 @@ export function serviceTables(compared: ComparedRuns, names: readonly string[], 
   );
   const total = serviceTable(compared, "Each service in each variant", names.filter(isTotal), [
     [
-      numeric(isScript ? "downtime" : withConfidenceLevel("downtime per year", run)),
+      numericColumn(isScript ? "downtime" : withConfidenceLevel("downtime per year", run)),
       ({ service }) => (isScript ? scriptDowntimeCell(service) : downtimeCell(service)),
     ],
     ...change("downtime_per_year"),
@@ -83,10 +83,10 @@ export function serviceTables(compared: ComparedRuns, names: readonly string[], 
   const degraded = serviceTable(
     compared,
     "Degraded time of each service in each variant",
-    names.filter((name) => isDegraded(runs, name)),
+    names.filter((name) => isDegradedInAnyRun(runs, name)),
     [
       [
-        numeric(isScript ? "degraded time" : withConfidenceLevel("degraded time per year", run)),
+        numericColumn(isScript ? "degraded time" : withConfidenceLevel("degraded time per year", run)),
         ({ service }) => degradedCell(service, isScript),
       ],
       ...change("degraded_per_year"),

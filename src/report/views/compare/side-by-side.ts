@@ -1,6 +1,6 @@
 /** The metrics of several runs in tables with one column for each run. */
 import { type CostPerNine, costsPerNine } from "../../../analysis/compare/cost-per-nine.ts";
-import { DOWNTIME_COST, ITEM_TOTALS } from "../../../metrics/definitions/cost.ts";
+import { COST_TOTAL_METRICS, DOWNTIME_COST_METRICS } from "../../../metrics/definitions/cost.ts";
 import { type FamilyValue, labeledMetrics } from "../../../metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../../metrics/definitions/platform.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
@@ -11,7 +11,7 @@ import { formatSpan } from "../../../text/format/span.ts";
 import {
   type Cell,
   type ColumnOf,
-  numeric,
+  numericColumn,
   quiet,
   type Section,
   section,
@@ -88,7 +88,7 @@ function byRun(
       [title, ([label]) => label],
       ...runs.map(
         ({ run: { scenario } }, i): ColumnOf<Joined> => [
-          numeric(scenario.name),
+          numericColumn(scenario.name),
           ([, cells]) => cells.find(({ run }) => run === i)?.cell,
         ],
       ),
@@ -101,15 +101,15 @@ function serviceRows(service: ServiceResult | undefined): MetricLine[] {
   return [
     { label: "SLO", cell: qualifiedVerdictCell(service) },
     ...serviceMetrics(service, "alone"),
-    { label: "main root cause", cell: largestShare(service.shares.downtime_share) },
-    { label: "longest recovery phase", cell: largestShare(service.shares.downtime_share_phase) },
+    { label: "main root cause", cell: largestCauseCell(service.shares.downtime_share) },
+    { label: "longest recovery phase", cell: largestCauseCell(service.shares.downtime_share_phase) },
   ];
 }
 
 /** A share of downtime whose confidence interval is wider than this is reported as "insufficient data". */
 const SHARE_WIDTH_MAX = 0.9;
 
-export function largestShare([largest]: readonly FamilyValue[]): Cell | undefined {
+export function largestCauseCell([largest]: readonly FamilyValue[]): Cell | undefined {
   if (largest === undefined) return undefined;
   const { of, value } = largest;
   const isVague = value.upper - value.lower > SHARE_WIDTH_MAX;
@@ -130,9 +130,12 @@ function activityRows({ platform }: Result, runs: readonly Result[]): MetricLine
 }
 
 function costRows({ run: { cost }, cost: { cost_downtime_period: downtime } }: Result): MetricLine[] {
-  const { label, format } = DOWNTIME_COST.cost_downtime_period;
+  const { label, format } = DOWNTIME_COST_METRICS.cost_downtime_period;
   return [
-    { label: ITEM_TOTALS.cost_period.label, cell: cost && cost.items.length > 0 && totalCostCell(cost) },
+    {
+      label: COST_TOTAL_METRICS.cost_period.label,
+      cell: cost && cost.items.length > 0 && totalCostCell(cost),
+    },
     { label, cell: cost && downtime && format(downtime, cost.currency) },
   ];
 }

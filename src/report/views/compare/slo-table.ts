@@ -2,12 +2,17 @@
  * Tabulates each variant's verdicts and breach chances for the SLOs that have a window, apply only in certain
  * hours or exclude maintenance.
  */
-import type { Threshold } from "../../../metrics/definitions/service/thresholds.ts";
+import type { SloWithVerdict } from "../../../metrics/definitions/service/thresholds.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
-import { formatRoughValue, PERCENT, roughEstimate, type Scale } from "../../../text/format/rough.ts";
-import { groupedTable, numeric, type RowGroup, type TableBlock } from "../../document/document.ts";
+import {
+  formatRoughValue,
+  PERCENT_SCALE,
+  roughEstimate,
+  type UnitScale,
+} from "../../../text/format/rough.ts";
+import { groupedTable, numericColumn, type RowGroup, type TableBlock } from "../../document/document.ts";
 import { withConfidenceLevel } from "../services.ts";
 import { chanceCell, VERDICTS } from "../verdict.ts";
 import { changeCell } from "./change.ts";
@@ -17,12 +22,12 @@ import { type ComparedRuns, differencesInMetric } from "./variant-pairs.ts";
  * Formats a difference between two percentages as percentage points, because "%" would suggest a relative
  * change.
  */
-const POINTS: Scale = (difference) => [100 * difference, " points"];
+const POINTS: UnitScale = (difference) => [100 * difference, " points"];
 
 interface SloRow {
   readonly variant: string;
   readonly service: string;
-  readonly slo: Threshold;
+  readonly slo: SloWithVerdict;
   /**
    * Whether this is the service's first SLO with a window. Paired differences are stored only for that SLO.
    */
@@ -57,18 +62,18 @@ export function sloTable(
     names.flatMap((name) => sloGroups(runs, name)),
     [
       [differences.length > 0 ? "variant" : "scenario", ({ variant }) => variant],
-      [numeric("budget used"), ({ slo }) => shortShare(slo.estimates?.used)],
+      [numericColumn("budget used"), ({ slo }) => shortShare(slo.estimates?.used)],
       [
-        numeric(withConfidenceLevel("per window", runs[0].run), chance),
+        numericColumn(withConfidenceLevel("per window", runs[0].run), chance),
         ({ slo }) => chanceCell(slo.estimates?.windowBreach),
       ],
       [
-        numeric("change vs\u00a0baseline", chance),
+        numericColumn("change vs\u00a0baseline", chance),
         ({ variant, service, isCompared }) =>
           isCompared &&
           changeCell(differencesInMetric(differences, service, "window_breach_chance"), variant, POINTS),
       ],
-      [numeric("in a year", chance), ({ slo }) => chanceCell(slo.estimates?.yearBreach)?.estimate],
+      [numericColumn("in a year", chance), ({ slo }) => chanceCell(slo.estimates?.yearBreach)?.estimate],
       ["SLO", ({ slo }) => VERDICTS[slo.verdict]],
     ],
   );
@@ -78,6 +83,8 @@ export function sloTable(
 function shortShare(share: Estimate | undefined): string | undefined {
   return (
     share &&
-    (share.estimate === 0 ? `< ${formatRoughValue(share.upper, PERCENT)}` : roughEstimate(share, PERCENT))
+    (share.estimate === 0
+      ? `< ${formatRoughValue(share.upper, PERCENT_SCALE)}`
+      : roughEstimate(share, PERCENT_SCALE))
   );
 }

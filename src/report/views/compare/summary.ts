@@ -12,12 +12,12 @@ import {
   leadingServices,
   metricsOnlyLine,
   omittedServicesLine,
-  SCRIPT_NOTE,
+  SCRIPTED_FAULTS_NOTE,
 } from "../services.ts";
 import { missedOrUndecidedSloLines } from "../verdict.ts";
 import { chanceText } from "./change.ts";
 import { breakEvenLines, costTable } from "./costs.ts";
-import { isDegraded } from "./degraded.ts";
+import { isDegradedInAnyRun } from "./degraded.ts";
 import { rebalancingBlocks } from "./rebalancing.ts";
 import { hasRecoveryIn, recoverySlosIn, recoverySloTable } from "./recovery.ts";
 import { infrastructureNote, serviceTables } from "./service-tables.ts";
@@ -56,7 +56,7 @@ export function comparisonSummary(compared: ComparedRuns, options: SummaryOption
       omittedServicesLine(serviceNames(runs).length - names.length, elsewhere),
       metricsOnlyLine(runs[0]),
       infrastructureNote(differences, names),
-      areAllScripted(runs) ? SCRIPT_NOTE : intervalNote(runs, shown),
+      areAllScripted(runs) ? SCRIPTED_FAULTS_NOTE : intervalNote(runs, shown),
       differences.length > 0 &&
         quiet(
           runs.length > 2
@@ -135,7 +135,7 @@ export function servicesThatFitTable(runs: readonly Result[], rows: number): str
   return serviceNames(runs).filter((name, i) => {
     const tables =
       1 +
-      Number(isDegraded(runs, name)) +
+      Number(isDegradedInAnyRun(runs, name)) +
       Number(hasRecoveryIn(runs, name)) +
       Number(recoverySlosIn(runs, name).length > 0);
     left -= (runs.length + 1) * (tables + sloGroups(runs, name).length);

@@ -2,20 +2,20 @@
  * The output of `quorate fit`: for each fitted quantity, a conclusion, the ranked distributions, the
  * estimates and a plot.
  */
-import { type Analysis, FIT_SIGNIFICANCE, type TestedFit } from "../../../analysis/fit/analysis.ts";
-import { fragmentLines } from "../../../analysis/fit/fragment.ts";
+import { FIT_SIGNIFICANCE, type FitAnalysis, type TestedFit } from "../../../analysis/fit/analysis.ts";
+import { failureModeYamlLines } from "../../../analysis/fit/fragment.ts";
 import type { FitInput } from "../../../analysis/fit/observed.ts";
 import { quoted } from "../../../scenario/logs/problems.ts";
-import { countOf, longestOf } from "../../../statistics/fit/lifetimes.ts";
+import { lifetimeCount, longestLifetime } from "../../../statistics/fit/lifetimes.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { survivalCurve } from "../../../statistics/survival.ts";
 import { formatCount, formatExactPercent, pluralize } from "../../../text/format/format.ts";
 import {
   formatRoughInterval,
   formatRoughValue,
-  type Scale,
-  TIME,
-  UNITLESS,
+  TIME_SCALE,
+  UNITLESS_SCALE,
+  type UnitScale,
 } from "../../../text/format/rough.ts";
 import { parseUnit, YEAR } from "../../../text/units.ts";
 import {
@@ -23,7 +23,7 @@ import {
   type Cell,
   code,
   type Document,
-  numeric,
+  numericColumn,
   quiet,
   section,
   table,
@@ -51,7 +51,11 @@ const PLOT_INDENT = 4;
 /** An estimate or bound of at least this many seconds is treated as unbounded. */
 const UNBOUNDED_FROM = 10_000 * YEAR;
 
-export function fitView(reading: FitInput, analyses: readonly Analysis[], options: FitViewOptions): Document {
+export function fitView(
+  reading: FitInput,
+  analyses: readonly FitAnalysis[],
+  options: FitViewOptions,
+): Document {
   const { summary, columns, notes } = reading;
   const named = columns.map(({ role, name }) => `${COLUMN_ROLES[role] ?? role} ${quoted(name)}`);
   const detected = columns.some(({ isGuessed }) => isGuessed) ? " (detected by name)" : "";
@@ -63,14 +67,14 @@ export function fitView(reading: FitInput, analyses: readonly Analysis[], option
       options.fragment === undefined
         ? [
             text("Paste these lines into a failure mode in your scenario:"),
-            code(fragmentLines(analyses).join("\n")),
+            code(failureModeYamlLines(analyses).join("\n")),
           ]
         : text(`Wrote the scenario snippet to ${options.fragment}.`),
     ],
   };
 }
 
-function quantitySection(analysis: Analysis, { confidence, seed, width }: FitViewOptions): Blocks {
+function quantitySection(analysis: FitAnalysis, { confidence, seed, width }: FitViewOptions): Blocks {
   const { observed, notes, fits, verdict } = analysis;
   const { title, ended, censored, words } = observed;
   const counts = `${pluralize(ended.length, ...words.ended)}, ${formatCount(censored.length)} right-censored (${words.censored})`;
@@ -85,20 +89,20 @@ function quantitySection(analysis: Analysis, { confidence, seed, width }: FitVie
   );
 }
 
-function ranking({ fits, observed }: Analysis, seed: string): Blocks {
+function ranking({ fits, observed }: FitAnalysis, seed: string): Blocks {
   const unit = parseUnit(`1${observed.unit}`, "duration");
   // Converts log-likelihoods from densities per second to densities per time unit of the data.
   const shift = observed.ended.length * Math.log("value" in unit ? unit.value : 1);
   return [
     table("Distributions ranked by AIC", fits, [
       ["distribution", distributionNameOf],
-      [numeric("AIC"), ({ aic }) => oneDecimal(aic - 2 * shift)],
-      [numeric("Akaike weight"), ({ weight }) => weightText(weight)],
-      [numeric("log likelihood"), ({ logLikelihood }) => oneDecimal(logLikelihood + shift)],
+      [numericColumn("AIC"), ({ aic }) => oneDecimal(aic - 2 * shift)],
+      [numericColumn("Akaike weight"), ({ weight }) => weightText(weight)],
+      [numericColumn("log likelihood"), ({ logLikelihood }) => oneDecimal(logLikelihood + shift)],
       ["fit test", ({ goodness: { p } }) => (Number.isNaN(p) ? "-" : p > FIT_SIGNIFICANCE ? "pass" : "fail")],
-      [numeric("p-value"), fitPValueText],
-      [numeric("A²"), ({ goodness }) => goodness.statistic.toPrecision(3)],
-      [numeric("KS distance"), ({ goodness }) => goodness.distance.toFixed(3)],
+      [numericColumn("p-value"), fitPValueText],
+      [numericColumn("A²"), ({ goodness }) => goodness.statistic.toPrecision(3)],
+      [numericColumn("KS distance"), ({ goodness }) => goodness.distance.toFixed(3)],
     ]),
     text(
       quiet(
@@ -110,23 +114,23 @@ function ranking({ fits, observed }: Analysis, seed: string): Blocks {
 
 function estimates(fits: readonly TestedFit[], confidence: number): Blocks {
   const rows = fits.flatMap((fit) => {
-    const row = (parameter: string, interval: Interval, scale: Scale): readonly [string, Cell] => [
+    const row = (parameter: string, interval: Interval, scale: UnitScale): readonly [string, Cell] => [
       `${distributionNameOf(fit)} ${parameter}`,
       estimateCell(interval, scale),
     ];
     const [spread, location] = fit.family.name === "lognormal" ? ["sigma", "median"] : ["shape", "scale"];
     const parameters = fit.spread
-      ? [row(spread, fit.spread, UNITLESS), row(location, fit.location, TIME)]
+      ? [row(spread, fit.spread, UNITLESS_SCALE), row(location, fit.location, TIME_SCALE)]
       : [];
-    return [...parameters, row("mean", fit.mean, TIME)];
+    return [...parameters, row("mean", fit.mean, TIME_SCALE)];
   });
   return table("Parameter estimates", rows, [
     ["parameter", ([name]) => name],
-    [numeric(`maximum likelihood estimate (${formatExactPercent(confidence)} CI)`), ([, cell]) => cell],
+    [numericColumn(`maximum likelihood estimate (${formatExactPercent(confidence)} CI)`), ([, cell]) => cell],
   ]);
 }
 
-function estimateCell(interval: Interval, scale: Scale): Cell {
+function estimateCell(interval: Interval, scale: UnitScale): Cell {
   const { estimate, lower, upper } = interval;
   if (upper < UNBOUNDED_FROM) return formatRoughInterval(interval, scale);
   return {
@@ -135,15 +139,19 @@ function estimateCell(interval: Interval, scale: Scale): Cell {
   };
 }
 
-function plot({ data, observed }: Analysis, fit: TestedFit, width: number): Blocks {
+function plot({ data, observed }: FitAnalysis, fit: TestedFit, width: number): Blocks {
   if (data === undefined) return undefined;
-  const durations = new Float64Array(countOf(data));
+  const durations = new Float64Array(lifetimeCount(data));
   durations.set(data.ended);
   durations.set(data.censored, data.ended.length);
-  const curve = survivalCurve(durations, new Uint8Array(countOf(data)).fill(1, 0, data.ended.length), 0.95);
+  const curve = survivalCurve(
+    durations,
+    new Uint8Array(lifetimeCount(data)).fill(1, 0, data.ended.length),
+    0.95,
+  );
   const fitted = (time: number): number =>
     Math.exp(fit.family.logSurvival(Float64Array.of(Math.log(time)), fit.point)[0]);
-  const lines = survivalPlot(curve, fitted, longestOf(data), width);
+  const lines = survivalPlot(curve, fitted, longestLifetime(data), width);
   const [, seen, model, both] = PLOT_SYMBOLS;
   const legend = `${seen} observed (Kaplan-Meier), ${model} ${distributionNameOf(fit)}, ${both} both`;
   return lines.length > 0 && [text(`Fraction ${observed.words.censored}: ${legend}`), code(lines.join("\n"))];

@@ -1,14 +1,14 @@
 /** States the conclusion of a distribution fit, for the terminal and for JSON. */
 import {
-  type Analysis,
-  FAILURES_TO_COMPARE,
   FIT_SIGNIFICANCE,
+  type FitAnalysis,
+  MIN_FAILURES_TO_COMPARE_FITS,
   type TestedFit,
 } from "../../../analysis/fit/analysis.ts";
 import { formatDuration, formatExactPercent, pluralize } from "../../../text/format/format.ts";
 import { formatPValue } from "../../../text/format/p-value.ts";
 
-export function verdictText(analysis: Analysis): string {
+export function verdictText(analysis: FitAnalysis): string {
   const { verdict, observed, meanBound } = analysis;
   const [singular, plural] = observed.words.ended;
   const count = pluralize(observed.ended.length, singular, plural);
@@ -24,7 +24,7 @@ export function verdictText(analysis: Analysis): string {
       const caveat = isRejected
         ? ` However, it fails the goodness-of-fit test (${pText(verdict.take)}).`
         : "";
-      return `Comparing distributions requires at least ${FAILURES_TO_COMPARE} ${plural}, but the data have ${count}. The exponential distribution is recommended because it needs only a mean; check its confidence interval.${caveat}`;
+      return `Comparing distributions requires at least ${MIN_FAILURES_TO_COMPARE_FITS} ${plural}, but the data have ${count}. The exponential distribution is recommended because it needs only a mean; check its confidence interval.${caveat}`;
     }
     case "beyond":
       return `The ${distributionNameOf(verdict.best)} distribution fits best, but its mean depends on times far longer than any observed. The exponential distribution is recommended instead, because it reproduces the observed rate of ${plural}.`;
@@ -38,7 +38,7 @@ export function verdictText(analysis: Analysis): string {
 }
 
 function recommendation(
-  { fits: [best], observed }: Analysis,
+  { fits: [best], observed }: FitAnalysis,
   chosen: TestedFit,
   close: readonly TestedFit[],
 ): string {

@@ -1,12 +1,12 @@
 /** The detailed tables of a run: service metrics, platform activity, placement rules and costs. */
 
-import { DOWNTIME_COST, ITEM_TOTALS } from "../../../metrics/definitions/cost.ts";
+import { COST_TOTAL_METRICS, DOWNTIME_COST_METRICS } from "../../../metrics/definitions/cost.ts";
 import { labeledMetrics } from "../../../metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../../metrics/definitions/platform.ts";
 import { RULE_METRICS } from "../../../metrics/definitions/rule.ts";
-import { AVAILABILITY } from "../../../metrics/definitions/service/availability.ts";
+import { AVAILABILITY_METRICS } from "../../../metrics/definitions/service/availability.ts";
 import { overallVerdict } from "../../../metrics/definitions/service/thresholds.ts";
-import { SET_METRICS } from "../../../metrics/definitions/service-set.ts";
+import { SERVICE_SET_METRICS } from "../../../metrics/definitions/service-set.ts";
 import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
@@ -23,7 +23,7 @@ import { VERDICTS, verdictCell } from "../verdict.ts";
  * Builds the "All metrics" section, which lists every estimate of each service and the means over sets of
  * identical services.
  */
-export function servicesSection({ services, sets, run }: Result, prefix = ""): Section | undefined {
+export function allMetricsSection({ services, sets, run }: Result, prefix = ""): Section | undefined {
   const single = services.filter((service) => !sets.some((set) => set.services.includes(service)));
   const chartRows = [
     ...single.map(({ name, objective, metrics }) => ({
@@ -64,7 +64,7 @@ export function servicesSection({ services, sets, run }: Result, prefix = ""): S
           members[0].thresholds.length > 0 &&
           `met by ${members.filter(({ thresholds }) => overallVerdict(thresholds) === "met").length} of ${members.length}`,
       ],
-      ...metricColumns(SET_METRICS),
+      ...metricColumns(SERVICE_SET_METRICS),
     ]),
     sets.map(({ name, services: members }) =>
       section(
@@ -72,7 +72,7 @@ export function servicesSection({ services, sets, run }: Result, prefix = ""): S
         table(`The ${name} services`, members, [
           ["service", (member) => member.name],
           ["SLO", verdictCell],
-          ...metricColumns(AVAILABILITY),
+          ...metricColumns(AVAILABILITY_METRICS),
         ]),
       ),
     ),
@@ -146,8 +146,8 @@ export function costSection({ run: { cost }, cost: estimates }: Result, prefix =
     label: name,
     cell: { estimate: formatMoney(total, currency), interval: optional ? "optional" : "" },
   }));
-  if (items.length > 0) rows.push({ label: ITEM_TOTALS.cost_period.label, cell: totalCostCell(cost) });
-  const { label, format } = DOWNTIME_COST.cost_downtime_period;
+  if (items.length > 0) rows.push({ label: COST_TOTAL_METRICS.cost_period.label, cell: totalCostCell(cost) });
+  const { label, format } = DOWNTIME_COST_METRICS.cost_downtime_period;
   const downtime = estimates.cost_downtime_period;
   if (downtime !== undefined) rows.push({ label, cell: format(downtime, currency) });
   const title = `Cost over ${formatSpan(period_s)}`;

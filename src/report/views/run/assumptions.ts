@@ -1,6 +1,6 @@
 /** Every input of the scenario with its source: assumptions first, then defaults, then what the user set. */
 
-import { rangeText } from "../../../catalog/sourced-default.ts";
+import { plausibleRangeText } from "../../../catalog/sourced-default.ts";
 import type { ExplainedValue } from "../../../scenario/index.ts";
 import { ORIGINAL_REPORT_FILE } from "../../../storage/run-folder.ts";
 import { grouped } from "../../../text/format/grouped.ts";
@@ -48,7 +48,8 @@ export function assumptionsSection(run: RunData, prefix: string, baseline?: RunD
           ["value", ({ value }) => value],
           [
             "source or meaning",
-            ({ source, range, meaning }) => (range ? `${source}. ${rangeText(range)}.` : (source ?? meaning)),
+            ({ source, range, meaning }) =>
+              range ? `${source}. ${plausibleRangeText(range)}.` : (source ?? meaning),
           ],
         ]),
       );

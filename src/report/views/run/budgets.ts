@@ -1,14 +1,14 @@
 /** The error budgets of the SLOs that have a window, exclude maintenance or apply only in certain hours. */
-import type { Threshold } from "../../../metrics/definitions/service/thresholds.ts";
+import type { SloWithVerdict } from "../../../metrics/definitions/service/thresholds.ts";
 import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
 import type { Result, ServiceEstimates } from "../../../metrics/estimates/result.ts";
 import { scaleInterval } from "../../../statistics/interval.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { formatBudget } from "../../../text/format/objective.ts";
-import { formatRoughInterval, PERCENT, roughEstimate, TIME } from "../../../text/format/rough.ts";
+import { formatRoughInterval, PERCENT_SCALE, roughEstimate, TIME_SCALE } from "../../../text/format/rough.ts";
 import {
   groupedTable,
-  numeric,
+  numericColumn,
   quiet,
   type Section,
   section,
@@ -17,12 +17,12 @@ import {
 } from "../../document/document.ts";
 import { leadingServices, withConfidenceLevel } from "../services.ts";
 import { budgetUsedCell, chanceCell } from "../verdict.ts";
-import { withMinorFolded } from "./minor-causes.ts";
+import { withMinorCausesMerged } from "./minor-causes.ts";
 
 /** One SLO, with the name of its service or variant. */
 export interface BudgetRow {
   readonly label: string;
-  readonly threshold: Threshold;
+  readonly threshold: SloWithVerdict;
 }
 
 /** The most root causes per SLO on the first screen. The others are listed by `--full`. */
@@ -56,19 +56,19 @@ export function budgetTable(
   return groupedTable("The error budget of each SLO, and the chance of a breach", groups, [
     [subject, ({ label }) => label],
     [
-      numeric("allowed", budget),
+      numericColumn("allowed", budget),
       ({ threshold: { estimates } }) => estimates?.allowed && formatBudget(estimates.allowed.estimate),
     ],
-    [numeric("used", budget), ({ threshold }) => budgetUsedCell(threshold)],
-    [numeric("per window", chance), ({ threshold }) => chanceCell(threshold.estimates?.windowBreach)],
-    [numeric("in a year", chance), ({ threshold }) => chanceCell(threshold.estimates?.yearBreach)],
+    [numericColumn("used", budget), ({ threshold }) => budgetUsedCell(threshold)],
+    [numericColumn("per window", chance), ({ threshold }) => chanceCell(threshold.estimates?.windowBreach)],
+    [numericColumn("in a year", chance), ({ threshold }) => chanceCell(threshold.estimates?.yearBreach)],
   ]);
 }
 
 /** Names the root causes that use the most of an SLO's error budget, if there is any downtime. */
 export function budgetCausesLine({ label, threshold: { estimates } }: BudgetRow): string | undefined {
   const causes = (estimates?.usedBy ?? []).slice(0, CAUSES_ON_SCREEN).map(({ of, value }) => {
-    const { estimate, interval } = formatRoughInterval(value, PERCENT);
+    const { estimate, interval } = formatRoughInterval(value, PERCENT_SCALE);
     return `${causeDisplayName(of)} ${estimate}${interval && ` (${interval})`}`;
   });
   return causes.length === 0 ? undefined : `Error budget of ${label} used by cause: ${causes.join(", ")}.`;
@@ -81,7 +81,7 @@ export function budgetCausesTable(
 ): TableBlock | undefined {
   const groups = rows.map(({ label, threshold: { words, estimates } }) => ({
     title: `${label}: ${words}`,
-    rows: withMinorFolded(estimates?.usedBy ?? []).map((cause) => ({
+    rows: withMinorCausesMerged(estimates?.usedBy ?? []).map((cause) => ({
       ...cause,
       allowed: estimates?.allowed?.estimate ?? 1,
     })),
@@ -89,10 +89,13 @@ export function budgetCausesTable(
   return groupedTable("The share of each error budget that each root cause uses", groups, [
     ["root cause", ({ of }) => causeDisplayName(of)],
     [
-      numeric(withConfidenceLevel("share of the error budget", run)),
-      ({ value }) => ({ ...formatRoughInterval(value, PERCENT), bar: value.estimate }),
+      numericColumn(withConfidenceLevel("share of the error budget", run)),
+      ({ value }) => ({ ...formatRoughInterval(value, PERCENT_SCALE), bar: value.estimate }),
     ],
-    [numeric("mean downtime"), ({ value, allowed }) => roughEstimate(scaleInterval(value, allowed), TIME)],
+    [
+      numericColumn("mean downtime"),
+      ({ value, allowed }) => roughEstimate(scaleInterval(value, allowed), TIME_SCALE),
+    ],
   ]);
 }
 

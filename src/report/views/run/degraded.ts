@@ -5,8 +5,15 @@ import { scaleInterval } from "../../../statistics/interval.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { formatShareOfTotal } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
-import { formatRoughValue, PERCENT, roughEstimate, TIME } from "../../../text/format/rough.ts";
-import { groupedTable, type Line, numeric, type Section, section, text } from "../../document/document.ts";
+import { formatRoughValue, PERCENT_SCALE, roughEstimate, TIME_SCALE } from "../../../text/format/rough.ts";
+import {
+  groupedTable,
+  type Line,
+  numericColumn,
+  type Section,
+  section,
+  text,
+} from "../../document/document.ts";
 import { DEGRADED_SHOWN_MIN, withConfidenceLevel } from "../services.ts";
 
 /** The smallest share of the degraded time for which a sentence names a cause or a resource. */
@@ -30,7 +37,7 @@ export function degradedCauseLines(services: readonly ServiceResult[]): Line[] {
     .map(({ of, value }) =>
       value.estimate > 0.995
         ? causeDisplayName(of)
-        : `${causeDisplayName(of)} (${formatRoughValue(value.estimate, PERCENT)})`,
+        : `${causeDisplayName(of)} (${formatRoughValue(value.estimate, PERCENT_SCALE)})`,
     );
   return [
     {
@@ -59,12 +66,13 @@ export function degradedSection(result: Result, prefix: string): Section | undef
     groupedTable("Degraded time by cause", groups, [
       ["cause", ({ of }) => causeDisplayName(of)],
       [
-        numeric(withConfidenceLevel("share of degraded time", run)),
+        numericColumn(withConfidenceLevel("share of degraded time", run)),
         ({ value }) => ({ ...formatShareOfTotal(value), bar: value.estimate }),
       ],
       [
-        numeric("degraded per year"),
-        ({ value, total }) => run.happened === undefined && roughEstimate(scaleInterval(value, total), TIME),
+        numericColumn("degraded per year"),
+        ({ value, total }) =>
+          run.happened === undefined && roughEstimate(scaleInterval(value, total), TIME_SCALE),
       ],
     ]),
   );

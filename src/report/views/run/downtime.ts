@@ -5,14 +5,14 @@ import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts
 import { scaleInterval } from "../../../statistics/interval.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { formatShareOfTotal, pluralize } from "../../../text/format/format.ts";
-import { PERCENT, roughEstimate } from "../../../text/format/rough.ts";
+import { PERCENT_SCALE, roughEstimate } from "../../../text/format/rough.ts";
 import { drawShares } from "../../charts/index.ts";
 import {
   type Blocks,
   type Figure,
   figure,
   groupedTable,
-  numeric,
+  numericColumn,
   quiet,
   type Section,
   section,
@@ -20,7 +20,7 @@ import {
 } from "../../document/document.ts";
 import { briefYearlyDowntime, hasExplicitPrecision, hasSloBelowDowntimeFloor } from "../floor.ts";
 import { leadingServices, withConfidenceLevel } from "../services.ts";
-import { MINOR_SHARE, withMinorFolded } from "./minor-causes.ts";
+import { MINOR_SHARE, withMinorCausesMerged } from "./minor-causes.ts";
 import { rootCausesTable } from "./root-causes.ts";
 
 /**
@@ -82,14 +82,16 @@ function sharesFigure({ run }: Result, services: readonly ServiceResult[], break
   const { id, by, metric, isFolded } = breakdown;
   const groups = services.map(({ name, shares, metrics, thresholds }) => ({
     title: name,
-    rows: (isFolded ? withMinorFolded(shares[metric]) : shares[metric]).map(({ of, value }: FamilyValue) => ({
-      label: causeDisplayName(of),
-      share: { ...value, upper: Math.min(1, value.upper) },
-      downtime: briefYearlyDowntime(
-        scaleInterval(value, metrics.downtime_per_year.estimate),
-        hasExplicitPrecision(run) || hasSloBelowDowntimeFloor({ thresholds }),
-      ),
-    })),
+    rows: (isFolded ? withMinorCausesMerged(shares[metric]) : shares[metric]).map(
+      ({ of, value }: FamilyValue) => ({
+        label: causeDisplayName(of),
+        share: { ...value, upper: Math.min(1, value.upper) },
+        downtime: briefYearlyDowntime(
+          scaleInterval(value, metrics.downtime_per_year.estimate),
+          hasExplicitPrecision(run) || hasSloBelowDowntimeFloor({ thresholds }),
+        ),
+      }),
+    ),
   }));
   const bars = groups.slice(0, CHART.services).flatMap(({ title: group, rows }) =>
     rows
@@ -99,7 +101,8 @@ function sharesFigure({ run }: Result, services: readonly ServiceResult[], break
         ...share,
         label,
         group,
-        value: share.estimate > 0.99 ? formatShareOfTotal(share).estimate : roughEstimate(share, PERCENT),
+        value:
+          share.estimate > 0.99 ? formatShareOfTotal(share).estimate : roughEstimate(share, PERCENT_SCALE),
         detail: `${downtime.estimate} per year`,
       })),
   );
@@ -112,10 +115,10 @@ function sharesFigure({ run }: Result, services: readonly ServiceResult[], break
     groupedTable(`Downtime by ${by}`, groups, [
       [by, ({ label }) => label],
       [
-        numeric(withConfidenceLevel("share of downtime", run)),
+        numericColumn(withConfidenceLevel("share of downtime", run)),
         ({ share }) => ({ ...formatShareOfTotal(share), bar: share.estimate }),
       ],
-      [numeric("downtime per year"), ({ downtime }) => downtime],
+      [numericColumn("downtime per year"), ({ downtime }) => downtime],
     ]),
   );
 }

@@ -1,14 +1,14 @@
 /** The distribution of outage durations. */
 import { BUSINESS_HOURS_METRICS } from "../../../metrics/definitions/service/business-hours.ts";
-import { DURATIONS } from "../../../metrics/definitions/service/durations.ts";
+import { OUTAGE_DURATION_METRICS } from "../../../metrics/definitions/service/durations.ts";
 import type { ServiceMetrics } from "../../../metrics/definitions/service/source.ts";
 import { formatCount, formatDuration, formatExactPercent } from "../../../text/format/format.ts";
-import { formatRoughValue, PERCENT } from "../../../text/format/rough.ts";
+import { formatRoughValue, PERCENT_SCALE } from "../../../text/format/rough.ts";
 import { drawSurvival, type StepPoint } from "../../charts/index.ts";
 import {
   type ColumnOf,
   figure,
-  numeric,
+  numericColumn,
   quiet,
   type Section,
   section,
@@ -61,13 +61,13 @@ export function durationsSection({ shown, result }: RunData, prefix: string): Se
         ["longer than", formatDuration],
         ...curves.map(
           ({ label, points }): ColumnOf<number> => [
-            numeric(label),
-            (x) => formatRoughValue(shareOfOutagesLongerThan(points, x), PERCENT),
+            numericColumn(label),
+            (x) => formatRoughValue(shareOfOutagesLongerThan(points, x), PERCENT_SCALE),
           ],
         ),
       ]),
     ),
-    metricsTable("Duration of an outage", DURATIONS),
+    metricsTable("Duration of an outage", OUTAGE_DURATION_METRICS),
     metricsTable("Business hours and out of hours", BUSINESS_HOURS_METRICS),
     text(
       censored.length > 0 &&

@@ -7,20 +7,20 @@ import {
 import type { Result } from "../../../metrics/estimates/result.ts";
 import {
   type Estimate,
-  formatExpected,
+  formatExpectedCount,
   formatShare,
   formatShareOfTotal,
 } from "../../../text/format/format.ts";
 import {
   type Cell,
   groupedTable,
-  numeric,
+  numericColumn,
   quiet,
   type Section,
   section,
   text,
 } from "../../document/document.ts";
-import { hasSloBelowDowntimeFloor, yearlyTime } from "../floor.ts";
+import { hasSloBelowDowntimeFloor, yearlyDowntimeCell } from "../floor.ts";
 import { leadingServices } from "../services.ts";
 
 /** The most rows per service in each table. */
@@ -47,19 +47,22 @@ export function importanceSection(result: Result, most: number, prefix = ""): Se
     groupedTable<Importance>("Importance of components", components, [
       ["component", ({ part }) => part ?? "unknown"],
       [
-        numeric("downtime saved per year if it never failed"),
-        (row) => yearlyTime(downtimeSavedBy(row), services.some(hasSloBelowDowntimeFloor)),
+        numericColumn("downtime saved per year if it never failed"),
+        (row) => yearlyDowntimeCell(downtimeSavedBy(row), services.some(hasSloBelowDowntimeFloor)),
       ],
-      [numeric("Fussell-Vesely"), (row) => formatShareOfTotal(importanceMeasureOf(row, "fussell_vesely"))],
-      [numeric("Birnbaum"), (row) => birnbaumCell(importanceMeasureOf(row, "birnbaum"))],
+      [
+        numericColumn("Fussell-Vesely"),
+        (row) => formatShareOfTotal(importanceMeasureOf(row, "fussell_vesely")),
+      ],
+      [numericColumn("Birnbaum"), (row) => birnbaumCell(importanceMeasureOf(row, "birnbaum"))],
     ]),
     groupedTable(
       "Minimal cut sets: failures that together took a service down",
       sets,
       [
         ["failures", ({ failures }) => failures],
-        [numeric("share of downtime"), ({ downtime_share: share }) => percent(share)],
-        [numeric("expected outages in the run"), ({ outages }) => formatExpected(outages)],
+        [numericColumn("share of downtime"), ({ downtime_share: share }) => percent(share)],
+        [numericColumn("expected outages in the run"), ({ outages }) => formatExpectedCount(outages)],
       ],
       { hasTitle: true },
     ),

@@ -5,7 +5,7 @@ import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
 export const MINOR_SHARE = 0.01;
 
 /** Replaces two or more minor causes by their sum. The summed bounds give a conservative interval. */
-export function withMinorFolded(causes: readonly FamilyValue[]): readonly FamilyValue[] {
+export function withMinorCausesMerged(causes: readonly FamilyValue[]): readonly FamilyValue[] {
   const total = (rows: readonly FamilyValue[], key: "estimate" | "lower" | "upper"): number =>
     rows.reduce((sum, { value }) => sum + value[key], 0);
   const limit = MINOR_SHARE * total(causes, "estimate");

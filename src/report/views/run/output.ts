@@ -15,11 +15,11 @@ import {
   diagnosticsOf,
   firstWarnings,
   isAssumedRecovery,
-  studyLines,
+  studyWarningLines,
   warningLines,
   withFilteredWarnings,
 } from "../warnings.ts";
-import { activitySection, costSection, rulesSection, servicesSection } from "./all-metrics.ts";
+import { activitySection, allMetricsSection, costSection, rulesSection } from "./all-metrics.ts";
 import { downtimeSection } from "./downtime.ts";
 import { importanceSection } from "./importance.ts";
 import { plausibleRangeLine, withoutDefaultRateWarnings } from "./plausible-range.ts";
@@ -74,7 +74,7 @@ export function runOutput(run: PrintableRun, hints: readonly string[], options: 
       importGapsSection(result.run.diagnostics),
       recoverySection(result),
       happened === undefined && [
-        servicesSection(result),
+        allMetricsSection(result),
         downtimeSection(result, Infinity),
         importanceSection(result, Infinity),
         uncertaintySection(result, Infinity),
@@ -103,7 +103,7 @@ export function shownWarnings(
   const following = [...shortfall, runs.length === 1 ? plausibleRangeLine(runs[0]) : undefined].filter(
     (line) => line?.tone === "warn",
   );
-  const leading = [...gaps, ...studyLines(runs)];
+  const leading = [...gaps, ...studyWarningLines(runs)];
   if (full || markdown)
     return [...leading, ...warningLines(runs, full ? "separate" : "merged"), ...shortfall];
   const others = runs.map((result) => withFilteredWarnings(result, (warning) => !isAssumedRecovery(warning)));

@@ -3,8 +3,13 @@
 import type { Blocks } from "../../document/document.ts";
 import type { ReportedRun, RunData } from "../../read/run-data.ts";
 import { withRequestedDigits } from "../floor.ts";
-import { isSinglePoint, singlePointsSection, warningsSection, withFilteredWarnings } from "../warnings.ts";
-import { activitySection, costSection, rulesSection, servicesSection } from "./all-metrics.ts";
+import {
+  isSinglePointWarning,
+  singlePointsSection,
+  warningsSection,
+  withFilteredWarnings,
+} from "../warnings.ts";
+import { activitySection, allMetricsSection, costSection, rulesSection } from "./all-metrics.ts";
 import { assumptionsSection } from "./assumptions.ts";
 import { budgetsSection } from "./budgets.ts";
 import { degradedSection } from "./degraded.ts";
@@ -38,7 +43,7 @@ export function runSections({ run, commands }: ReportedRun, prefix: string, base
     hasRates && downtimeSection(result, shown.length, prefix),
     recoverySection(result, shown, prefix),
     degradedSection(result, prefix),
-    warningsSection([withFilteredWarnings(result, (warning) => !isSinglePoint(warning))], prefix),
+    warningsSection([withFilteredWarnings(result, (warning) => !isSinglePointWarning(warning))], prefix),
     hasRates && [sentencesSection(result, prefix), yearsSection(run, prefix)],
     durationsSection(run, prefix),
     hasRates && [
@@ -48,7 +53,7 @@ export function runSections({ run, commands }: ReportedRun, prefix: string, base
     worstCaseSection(run, prefix),
     costSection(result, prefix),
     hasRates && [
-      servicesSection(result, prefix),
+      allMetricsSection(result, prefix),
       rulesSection(result, isHard, prefix),
       activitySection(result, prefix),
     ],

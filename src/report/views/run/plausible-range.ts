@@ -2,7 +2,7 @@
  * Reports how much of a run's downtime depends on assumed values, the resulting plausible range, and which
  * value to measure first.
  */
-import type { Threshold } from "../../../metrics/definitions/service/thresholds.ts";
+import type { SloWithVerdict } from "../../../metrics/definitions/service/thresholds.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { isSloCloseCall, isSloWithinPlausibleRange } from "../../../metrics/estimates/verdict-doubts.ts";
 import type { ExplainedValue } from "../../../scenario/index.ts";
@@ -15,7 +15,7 @@ import {
   groupedTable,
   type Line,
   list,
-  numeric,
+  numericColumn,
   type Section,
   section,
   text,
@@ -142,13 +142,13 @@ export function plausibleRangeSection(
     groupedTable("Effect of each assumed value", groups, [
       ["assumed value", ({ label }) => label],
       ["default", ({ input }) => input?.value],
-      [numeric("plausible factor"), ({ input }) => input?.range && `${input.range.errorFactor}`],
+      [numericColumn("plausible factor"), ({ input }) => input?.range && `${input.range.errorFactor}`],
       [
-        numeric("share of downtime"),
+        numericColumn("share of downtime"),
         ({ share }) => ({ estimate: shareText(share), interval: "", bar: share.estimate }),
       ],
       [
-        numeric("downtime per year"),
+        numericColumn("downtime per year"),
         ({ range }) => flooredRange(range, services.some(hasSloBelowDowntimeFloor)),
       ],
     ]),
@@ -191,11 +191,11 @@ function countedRangeOf(service: ServiceResult): {
   };
 }
 
-function crossedSlo(service: ServiceResult): Threshold | undefined {
+function crossedSlo(service: ServiceResult): SloWithVerdict | undefined {
   return closeSlo(service) ?? service.thresholds.find((slo) => isSloWithinPlausibleRange(service, slo));
 }
 
-function closeSlo(service: ServiceResult): Threshold | undefined {
+function closeSlo(service: ServiceResult): SloWithVerdict | undefined {
   return service.thresholds.find((slo) => isSloCloseCall(service, slo));
 }
 

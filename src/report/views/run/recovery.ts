@@ -1,6 +1,6 @@
 /** Describes the recovery time and the data loss of the services that have data, an RTO or an RPO. */
 import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
-import { DATA_LOSS } from "../../../metrics/definitions/service/data-loss.ts";
+import { DATA_LOSS_METRICS } from "../../../metrics/definitions/service/data-loss.ts";
 import {
   hasRecoveryFigures,
   type Result,
@@ -10,7 +10,13 @@ import {
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { formatRareChance, formatRareRate } from "../../../text/format/chance.ts";
 import { type Estimate, formatDuration, formatDurationInterval } from "../../../text/format/format.ts";
-import { formatRoughValue, PERCENT, roughEstimate, TIME, UNITLESS } from "../../../text/format/rough.ts";
+import {
+  formatRoughValue,
+  PERCENT_SCALE,
+  roughEstimate,
+  TIME_SCALE,
+  UNITLESS_SCALE,
+} from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import { drawStepCurves, type StepPoint } from "../../charts/index.ts";
 import {
@@ -19,7 +25,7 @@ import {
   type Figure,
   figure,
   groupedTable,
-  numeric,
+  numericColumn,
   type Section,
   section,
   type TableBlock,
@@ -31,8 +37,8 @@ import { metricColumns } from "../metrics.ts";
 import {
   briefDowntimeCell,
   degradedCell,
+  downtimeQuantileCell,
   leadingServices,
-  quantileText,
   withConfidenceLevel,
 } from "../services.ts";
 import { CURVES_MAX, SURVIVAL_TABLE_DURATIONS, shareOfOutagesLongerThan } from "./durations.ts";
@@ -44,7 +50,7 @@ const {
   data_loss_mean: _mean,
   data_loss_p95: _p95,
   ...LISTED_METRICS
-} = DATA_LOSS;
+} = DATA_LOSS_METRICS;
 
 export const RECOVERY_HEADING = { title: "Recovery time and data loss", label: "Recovery" } as const;
 
@@ -53,8 +59,8 @@ export function shortDuration(seconds: Estimate | undefined): string | undefined
   if (seconds === undefined) return undefined;
   if (!Number.isFinite(seconds.estimate)) return "unknown";
   return Number.isFinite(seconds.upper)
-    ? roughEstimate(seconds, TIME)
-    : formatRoughValue(seconds.estimate, TIME);
+    ? roughEstimate(seconds, TIME_SCALE)
+    : formatRoughValue(seconds.estimate, TIME_SCALE);
 }
 
 /**
@@ -69,37 +75,40 @@ export function recoveryTable(
   const [year, time, loss] = ["downtime per year", "recovery time", "data loss"];
   return table(`${RECOVERY_HEADING.title} of each service`, services.filter(hasRecoveryFigures), [
     ["service", ({ name }) => name],
-    [numeric("mean", year), (service) => hasDowntime && briefDowntimeCell(service)],
+    [numericColumn("mean", year), (service) => hasDowntime && briefDowntimeCell(service)],
     [
-      numeric("p90", year),
-      ({ metrics }) => hasDowntime && quantileText(metrics.availability_worst_year_in_10),
+      numericColumn("p90", year),
+      ({ metrics }) => hasDowntime && downtimeQuantileCell(metrics.availability_worst_year_in_10),
     ],
     [
-      numeric("p99", year),
-      ({ metrics }) => hasDowntime && quantileText(metrics.availability_worst_year_in_100),
+      numericColumn("p99", year),
+      ({ metrics }) => hasDowntime && downtimeQuantileCell(metrics.availability_worst_year_in_100),
     ],
-    [numeric("degraded per year"), (service) => hasDowntime && degradedCell(service)?.estimate],
-    [numeric("median", time), ({ metrics }) => shortDuration(metrics.outage_duration_median)],
-    [numeric("p95", time), ({ metrics }) => shortDuration(metrics.outage_duration_p95)],
+    [numericColumn("degraded per year"), (service) => hasDowntime && degradedCell(service)?.estimate],
+    [numericColumn("median", time), ({ metrics }) => shortDuration(metrics.outage_duration_median)],
+    [numericColumn("p95", time), ({ metrics }) => shortDuration(metrics.outage_duration_p95)],
     [
-      numeric(withConfidenceLevel("chance in a year", run), loss),
+      numericColumn(withConfidenceLevel("chance in a year", run), loss),
       ({ metrics: { chance_of_data_loss: chance } }) => chance && formatRareChance(chance),
     ],
-    [numeric("mean", loss), ({ metrics }) => shortDuration(metrics.data_loss_mean)],
-    [{ ...numeric("p95", loss), isOptional: true }, ({ metrics }) => shortDuration(metrics.data_loss_p95)],
+    [numericColumn("mean", loss), ({ metrics }) => shortDuration(metrics.data_loss_mean)],
+    [
+      { ...numericColumn("p95", loss), isOptional: true },
+      ({ metrics }) => shortDuration(metrics.data_loss_p95),
+    ],
   ]);
 }
 
 /** Returns the columns for a scripted run, which has totals per replication instead of rates. */
 export function scriptRecoveryColumns<Row>(serviceOf: (row: Row) => ServiceEstimates): ColumnOf<Row>[] {
   const column = (title: string, span: string, cellOf: (service: ServiceEstimates) => string | undefined) =>
-    [numeric(title, span), (row: Row) => cellOf(serviceOf(row))] as const;
+    [numericColumn(title, span), (row: Row) => cellOf(serviceOf(row))] as const;
   const [time, loss] = ["recovery time", "data loss"];
   return [
     column("median", time, ({ metrics }) => shortDuration(metrics.outage_duration_median) ?? "none"),
     column("longest", time, ({ metrics }) => shortDuration(metrics.outage_duration_longest)),
     column("losses", loss, ({ metrics: { data_losses_per_year: rate }, observed }) =>
-      rate === undefined ? undefined : formatRoughValue((rate.estimate * observed) / YEAR, UNITLESS),
+      rate === undefined ? undefined : formatRoughValue((rate.estimate * observed) / YEAR, UNITLESS_SCALE),
     ),
     column("mean", loss, ({ metrics }) => shortDuration(metrics.data_loss_mean)),
     column("largest", loss, ({ metrics }) => shortDuration(metrics.data_loss_largest)),
@@ -167,12 +176,14 @@ function breakdownTable(
     [
       [by, ({ of }) => causeDisplayName(of)],
       [
-        numeric(isScript ? "losses" : withConfidenceLevel("losses per year", run)),
+        numericColumn(isScript ? "losses" : withConfidenceLevel("losses per year", run)),
         ({ value, observed }) =>
-          isScript ? formatRoughValue((value.estimate * observed) / YEAR, UNITLESS) : formatRareRate(value),
+          isScript
+            ? formatRoughValue((value.estimate * observed) / YEAR, UNITLESS_SCALE)
+            : formatRareRate(value),
       ],
       [
-        numeric(withConfidenceLevel("mean data loss", run)),
+        numericColumn(withConfidenceLevel("mean data loss", run)),
         ({ mean }) => mean && formatDurationInterval(mean),
       ],
     ],
@@ -219,5 +230,8 @@ export function recoveryFigures(id: string, services: readonly LabeledService[],
 }
 
 function shareColumn({ label, points }: { label: string; points: readonly StepPoint[] }): ColumnOf<number> {
-  return [numeric(label), (seconds) => formatRoughValue(shareOfOutagesLongerThan(points, seconds), PERCENT)];
+  return [
+    numericColumn(label),
+    (seconds) => formatRoughValue(shareOfOutagesLongerThan(points, seconds), PERCENT_SCALE),
+  ];
 }

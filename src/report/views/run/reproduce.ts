@@ -1,6 +1,10 @@
 /** How a run was made, how to repeat it, and how to open its tables. */
 import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
-import { DEFAULT_PRECISION_GOAL, extrapolatedNeed, formatPrecision } from "../../../runner/precision.ts";
+import {
+  DEFAULT_PRECISION_GOAL,
+  formatPrecision,
+  replicationsForPrecision,
+} from "../../../runner/precision.ts";
 import { REFERENCED_FILES_FILE } from "../../../storage/run-folder.ts";
 import { TABLES } from "../../../tables/tables.ts";
 import { formatCount, formatExactPercent } from "../../../text/format/format.ts";
@@ -11,7 +15,7 @@ import {
   type Blocks,
   code,
   list,
-  numeric,
+  numericColumn,
   type Section,
   section,
   table,
@@ -87,16 +91,16 @@ export function methodBlocks(run: RunManifest): Blocks {
     table("Sampling error of each service's downtime", precisions, [
       ["service", ({ service }) => service],
       [
-        numeric("reached", "sampling error"),
+        numericColumn("reached", "sampling error"),
         ({ reached }) => (reached === null ? "no outage seen" : formatPrecision(reached)),
       ],
-      [numeric("target", "sampling error"), ({ precision }) => formatPrecision(precision)],
+      [numericColumn("target", "sampling error"), ({ precision }) => formatPrecision(precision)],
       [
-        numeric("replications needed"),
+        numericColumn("replications needed"),
         ({ replications, reached, precision }) => {
           if (replications !== null) return formatCount(replications);
           if (reached === null || reached <= precision) return "more than the maximum";
-          return formatCount(extrapolatedNeed(run.replications.finished, reached, precision));
+          return formatCount(replicationsForPrecision(run.replications.finished, reached, precision));
         },
       ],
     ]),
@@ -134,7 +138,7 @@ function tablesSection(run: RunManifest): Section | undefined {
     code(downtimeQuery(run)),
     table("Tables of the run", tables, [
       ["file", ({ file }) => file],
-      [numeric("rows"), ({ file }) => formatCount(run.tables[file])],
+      [numericColumn("rows"), ({ file }) => formatCount(run.tables[file])],
       ["content", ({ description }) => description],
     ]),
   );

@@ -8,10 +8,16 @@ import { DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { nameList } from "../../../text/format/name-list.ts";
-import { formatRoughValue, money, roughEstimate, type Scale, TIME } from "../../../text/format/rough.ts";
+import {
+  formatRoughValue,
+  moneyScale,
+  roughEstimate,
+  TIME_SCALE,
+  type UnitScale,
+} from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
-import { type Blocks, type Cell, numeric, quiet, table, withNote } from "../../document/document.ts";
-import { flooredTime, hasSloBelowDowntimeFloor } from "../floor.ts";
+import { type Blocks, type Cell, numericColumn, quiet, table, withNote } from "../../document/document.ts";
+import { flooredDowntime, hasSloBelowDowntimeFloor } from "../floor.ts";
 
 /** A row of the table: the outages of one service that result from one root cause. */
 interface CauseRow {
@@ -50,13 +56,14 @@ export function rootCausesTable(result: Result, shown: readonly ServiceResult[],
       ({ risk }) => causeDisplayName(risk.cause),
     ],
     ["takes down", ({ service }) => service.name],
-    [numeric("once every"), ({ rate }) => recurrence(rate)],
-    [numeric("mean duration"), ({ duration }) => formatRoughValue(duration, TIME)],
-    [{ ...numeric("downtime/year"), isOptional: isPriced }, (row) => downtimeCell(row, keepsDigits)],
+    [numericColumn("once every"), ({ rate }) => recurrence(rate)],
+    [numericColumn("mean duration"), ({ duration }) => formatRoughValue(duration, TIME_SCALE)],
+    [{ ...numericColumn("downtime/year"), isOptional: isPriced }, (row) => downtimeCell(row, keepsDigits)],
     [
-      numeric("downtime cost/year"),
+      numericColumn("downtime cost/year"),
       ({ risk: { cost_per_year: estimate, cost_lower: lower, cost_upper: upper } }) =>
-        estimate > 0 && roughEstimate({ estimate, lower, upper }, money(result.run.cost?.currency ?? "")),
+        estimate > 0 &&
+        roughEstimate({ estimate, lower, upper }, moneyScale(result.run.cost?.currency ?? "")),
     ],
     [{ title: "also down", isOptional: true }, (row) => otherServices(row, shown)],
   ]);
@@ -131,21 +138,21 @@ function downtimeCell(row: CauseRow, keepsDigits: boolean): Cell {
   const brief = briefDowntime(row);
   const estimate =
     brief > 0
-      ? `${formatRoughValue(downtime - brief, TIME)} + ${formatRoughValue(brief, TIME)}`
-      : formatRoughValue(downtime, TIME);
-  return flooredTime(
+      ? `${formatRoughValue(downtime - brief, TIME_SCALE)} + ${formatRoughValue(brief, TIME_SCALE)}`
+      : formatRoughValue(downtime, TIME_SCALE);
+  return flooredDowntime(
     { estimate: downtime, lower: downtime, upper: downtime },
     { estimate, interval: "" },
     keepsDigits,
   );
 }
 
-const IN_YEARS: Scale = (seconds) => [seconds / YEAR, " y"];
+const IN_YEARS: UnitScale = (seconds) => [seconds / YEAR, " y"];
 
 /** Formats the mean time between outages that occur at `rate` per year. */
 function recurrence(rate: number): string {
   if (rate < 1e-6) return "> 1,000,000 y";
-  return formatRoughValue(YEAR / rate, rate > 1.05 ? TIME : IN_YEARS);
+  return formatRoughValue(YEAR / rate, rate > 1.05 ? TIME_SCALE : IN_YEARS);
 }
 
 /** A list of services that is longer than this many characters is cut to its first name. */

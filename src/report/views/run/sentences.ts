@@ -10,7 +10,7 @@ import {
   type Estimate,
   formatDurationInterval,
   formatExactPercent,
-  formatNumber,
+  formatNumberInterval,
   formatShareOfTotal,
   pluralize,
 } from "../../../text/format/format.ts";
@@ -18,7 +18,7 @@ import { joined } from "../../../text/format/joined.ts";
 import { joinEstimateAndInterval } from "../../../text/format/rough.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import { quiet, type Section, section, text } from "../../document/document.ts";
-import { hasExplicitPrecision, hasSloBelowDowntimeFloor, yearlyTime } from "../floor.ts";
+import { hasExplicitPrecision, hasSloBelowDowntimeFloor, yearlyDowntimeCell } from "../floor.ts";
 import { leadingServices } from "../services.ts";
 
 const SERVICES_MAX = 6;
@@ -55,7 +55,7 @@ export function serviceSentences(
   run: RunManifest,
   keepsDigits = false,
 ): string {
-  const downtime = yearlyTime(
+  const downtime = yearlyDowntimeCell(
     metrics.downtime_per_year,
     keepsDigits || hasSloBelowDowntimeFloor({ thresholds }),
   );
@@ -93,7 +93,7 @@ export function identicalServicesSentences(
   keepsDigits = false,
 ): string {
   const downtime = joinEstimateAndInterval(
-    yearlyTime(metrics.mean_downtime_per_year, keepsDigits || hasSloBelowDowntimeFloor(services[0])),
+    yearlyDowntimeCell(metrics.mean_downtime_per_year, keepsDigits || hasSloBelowDowntimeFloor(services[0])),
   );
   const { thresholds } = services[0];
   const met = services.filter((service) => overallVerdict(service.thresholds) === "met").length;
@@ -125,7 +125,7 @@ function causeSentence(causes: readonly FamilyValue[]): string | undefined {
 /** Formats a yearly rate as `1.3 times a year (1.2 … 1.4)` or `once every 2.3 years (2.0 … 2.7)`. */
 export function frequencyText({ estimate, lower, upper }: Estimate): string {
   const isFrequent = estimate >= 1;
-  const number = formatNumber(
+  const number = formatNumberInterval(
     isFrequent ? { estimate, lower, upper } : { estimate: 1 / estimate, lower: 1 / upper, upper: 1 / lower },
   );
   const phrase = isFrequent ? `${number.estimate} times a year` : `once every ${number.estimate} years`;

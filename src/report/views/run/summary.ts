@@ -4,14 +4,14 @@ import { hasRecoveryFigures, type Result, type ServiceResult } from "../../../me
 import { complementInterval } from "../../../statistics/nines.ts";
 import { formatDayMinute } from "../../../text/format/day-time.ts";
 import { formatAvailability, formatDuration } from "../../../text/format/format.ts";
-import { chanceOrBound, formatRoughValue, UNITLESS } from "../../../text/format/rough.ts";
+import { formatChanceOrBound, formatRoughValue, UNITLESS_SCALE } from "../../../text/format/rough.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
   type Blocks,
   type Cell,
   type Line,
-  numeric,
+  numericColumn,
   quiet,
   type Section,
   section,
@@ -27,13 +27,13 @@ import {
   availabilityCell,
   degradedCell,
   downtimeCell,
+  downtimeQuantileCell,
   intervalNote,
   leadingServices,
   metricsOnlyLine,
   nameCell,
   omittedServicesLine,
-  quantileText,
-  SCRIPT_NOTE,
+  SCRIPTED_FAULTS_NOTE,
   SERVICES_ON_SCREEN,
   scriptDegradedCell,
   scriptDowntimeCell,
@@ -42,7 +42,7 @@ import {
 import {
   budgetCell,
   metSloLine,
-  metWindowLines,
+  metWindowAndRecoveryLines,
   missedOrUndecidedSloLines,
   qualifiedVerdictCell,
   sloHeadline,
@@ -58,7 +58,7 @@ import { intervalCoverageNote, measurementAdviceLines } from "./uncertainty.ts";
 import { approximateYearsLine } from "./years.ts";
 
 /** The most rows of each kind that a summary shows. */
-export interface RunLimits {
+export interface RunSummaryLimits {
   readonly services: number;
   readonly risks: number;
   /** The maximum number of rows in the table of error budgets. */
@@ -66,19 +66,24 @@ export interface RunLimits {
   readonly outages: number;
 }
 
-export const ONE_SCREEN: RunLimits = { services: SERVICES_ON_SCREEN, risks: 3, budgets: 2, outages: 10 };
-export const NO_LIMITS: RunLimits = {
+export const ONE_SCREEN: RunSummaryLimits = {
+  services: SERVICES_ON_SCREEN,
+  risks: 3,
+  budgets: 2,
+  outages: 10,
+};
+export const NO_LIMITS: RunSummaryLimits = {
   services: Infinity,
   risks: Infinity,
   budgets: Infinity,
   outages: Infinity,
 };
-const IN_REPORT: RunLimits = { ...NO_LIMITS, services: 10, outages: 30 };
+const IN_REPORT: RunSummaryLimits = { ...NO_LIMITS, services: 10, outages: 30 };
 
 /** Builds the summary of a run. `warnings` follow the tables, and the `closing` lines come last. */
 export function runSummary(
   result: Result,
-  limits: RunLimits,
+  limits: RunSummaryLimits,
   warnings: readonly Line[],
   closing: readonly Line[] = [],
 ): Blocks {
@@ -87,7 +92,10 @@ export function runSummary(
   const notes = [...warnings, limits.services < Infinity && omitted, metricsOnlyLine(result)];
   if (result.run.happened !== undefined) {
     const verdicts = [...scriptVerdicts(services), ...degradedCauseLines(services)];
-    return [scriptTables(result, services, limits), text(...verdicts, ...notes, SCRIPT_NOTE, ...closing)];
+    return [
+      scriptTables(result, services, limits),
+      text(...verdicts, ...notes, SCRIPTED_FAULTS_NOTE, ...closing),
+    ];
   }
   const budgets = budgetRows(services);
   const uncertainty = services.length === 0 ? [] : [intervalCoverageNote(result, services)];
@@ -132,7 +140,11 @@ export function runOverviewSection(result: Result, prefix: string): Section | un
   const omitted = omittedServicesLine(result.services.length - services.length, "listed under All metrics");
   const heading = { id: `${prefix}answer`, label: "Overview" };
   if (run.happened !== undefined) {
-    const notes = text(...scriptVerdicts(services), ...degradedCauseLines(services), quiet(SCRIPT_NOTE));
+    const notes = text(
+      ...scriptVerdicts(services),
+      ...degradedCauseLines(services),
+      quiet(SCRIPTED_FAULTS_NOTE),
+    );
     const title = "Impact of the scripted faults";
     return section({ ...heading, title }, scriptTables(result, services, IN_REPORT), notes);
   }
@@ -141,10 +153,10 @@ export function runOverviewSection(result: Result, prefix: string): Section | un
     table("SLO verdict, availability and error budget of each service", services, [
       ["service", (service) => nameCell(result, service)],
       ["SLO", qualifiedVerdictCell],
-      [numeric(withConfidenceLevel("availability", run)), availabilityCell],
-      [numeric("downtime per year"), (service) => downtimeCell(service)],
-      [numeric("degraded per year"), degradedCell],
-      [numeric("error budget used"), budgetCell],
+      [numericColumn(withConfidenceLevel("availability", run)), availabilityCell],
+      [numericColumn("downtime per year"), (service) => downtimeCell(service)],
+      [numericColumn("degraded per year"), degradedCell],
+      [numericColumn("error budget used"), budgetCell],
     ]),
     text(
       omittedCausesLine([result], services[0]?.name),
@@ -153,7 +165,7 @@ export function runOverviewSection(result: Result, prefix: string): Section | un
       importGapsLine(run.diagnostics, "below"),
     ),
     text(
-      ...metWindowLines(services),
+      ...metWindowAndRecoveryLines(services),
       ...missedOrUndecidedSloLines(services),
       ...degradedCauseLines(services),
       ...measurementAdviceLines(result, services, true),
@@ -167,8 +179,8 @@ export function runOverviewSection(result: Result, prefix: string): Section | un
 function availabilityTable(result: Result, services: readonly ServiceResult[]): TableBlock | undefined {
   return table("Availability of each service", services, [
     ["service", (service) => nameCell(result, service)],
-    [numeric(withConfidenceLevel("availability", result.run)), availabilityCell],
-    [numeric("infrastructure only"), infrastructureCell],
+    [numericColumn(withConfidenceLevel("availability", result.run)), availabilityCell],
+    [numericColumn("infrastructure only"), infrastructureCell],
     ["SLO", qualifiedVerdictCell],
   ]);
 }
@@ -178,7 +190,7 @@ function availabilityTable(result: Result, services: readonly ServiceResult[]): 
  * verdict of each SLO that is missed or undecided.
  */
 function scriptVerdicts(services: readonly ServiceResult[]): Line[] {
-  return [...metWindowLines(services, false), ...missedOrUndecidedSloLines(services, false)];
+  return [...metWindowAndRecoveryLines(services, false), ...missedOrUndecidedSloLines(services, false)];
 }
 
 /**
@@ -200,33 +212,39 @@ function yearTable({ run }: Result, services: readonly ServiceResult[]): TableBl
   const [downtime, chance] = ["downtime per year", "chance in a given year"];
   return table("Downtime per year: mean, p90, p99, and the chance of a bad year", services, [
     ["service", ({ name }) => name],
-    [numeric(withConfidenceLevel("mean", run), downtime), (service) => downtimeCell(service)],
-    [numeric("p90", downtime), ({ metrics }) => quantileText(metrics.availability_worst_year_in_10)],
-    [numeric("p99", downtime), ({ metrics }) => quantileText(metrics.availability_worst_year_in_100)],
-    [numeric("degraded per year"), degradedCell],
+    [numericColumn(withConfidenceLevel("mean", run), downtime), (service) => downtimeCell(service)],
     [
-      numeric("outage >\u00a01 h", chance),
-      ({ metrics: { chance_of_outage_over_an_hour: long } }) => long && chanceOrBound(long),
+      numericColumn("p90", downtime),
+      ({ metrics }) => downtimeQuantileCell(metrics.availability_worst_year_in_10),
     ],
     [
-      numeric("SLO breach", chance),
+      numericColumn("p99", downtime),
+      ({ metrics }) => downtimeQuantileCell(metrics.availability_worst_year_in_100),
+    ],
+    [numericColumn("degraded per year"), degradedCell],
+    [
+      numericColumn("outage >\u00a01 h", chance),
+      ({ metrics: { chance_of_outage_over_an_hour: long } }) => long && formatChanceOrBound(long),
+    ],
+    [
+      numericColumn("SLO breach", chance),
       ({ observed, metrics: { chance_of_meeting_objective: met } }) =>
-        observed >= YEAR && met && chanceOrBound(complementInterval(met)),
+        observed >= YEAR && met && formatChanceOrBound(complementInterval(met)),
     ],
   ]);
 }
 
-function scriptTables({ run }: Result, services: readonly ServiceResult[], limits: RunLimits): Blocks {
+function scriptTables({ run }: Result, services: readonly ServiceResult[], limits: RunSummaryLimits): Blocks {
   const { happened = [] } = run;
   return [
     table("Impact of the scripted faults on each service", services, [
       ["service", ({ name }) => name],
-      [numeric(`downtime in ${formatSpan(run.horizon_s - run.warm_up_s)}`), scriptDowntimeCell],
-      [numeric("degraded"), scriptDegradedCell],
+      [numericColumn(`downtime in ${formatSpan(run.horizon_s - run.warm_up_s)}`), scriptDowntimeCell],
+      [numericColumn("degraded"), scriptDegradedCell],
       [
-        numeric("outages"),
+        numericColumn("outages"),
         ({ metrics, observed }) =>
-          formatRoughValue((metrics.outages_per_year.estimate * observed) / YEAR, UNITLESS),
+          formatRoughValue((metrics.outages_per_year.estimate * observed) / YEAR, UNITLESS_SCALE),
       ],
       ["SLO", verdictCell],
     ]),
@@ -238,7 +256,7 @@ function scriptTables({ run }: Result, services: readonly ServiceResult[], limit
         ["start", ({ start_s }) => formatDayMinute(start_s)],
         ["service", ({ service }) => service],
         [
-          numeric("duration"),
+          numericColumn("duration"),
           ({ duration_s, censored }) => ({
             estimate: formatDuration(duration_s),
             interval: censored ? "until the end of the run" : "",

@@ -1,6 +1,6 @@
 /** The picture of the site's topology. */
 import { renderToString } from "preact-render-to-string";
-import { engineNotice } from "../../../storage/provenance.ts";
+import { engineMismatchNotice } from "../../../storage/provenance.ts";
 import { figure, list, quiet, type Section, section, text } from "../../document/document.ts";
 import type { RunPage } from "../../read/run-data.ts";
 import { blastRadiusSentences } from "../../topology/blast-radius.ts";
@@ -35,7 +35,7 @@ export function topologySection({ snapshot, result }: RunPage, prefix: string): 
           .replace(/ +/g, " ")
           .trim(),
       ),
-      engineNotice(result.run) !== undefined &&
+      engineMismatchNotice(result.run) !== undefined &&
         quiet("This picture comes from the installed engine, not from the one that made the run."),
     ),
     section(

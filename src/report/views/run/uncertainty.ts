@@ -3,7 +3,7 @@
  */
 
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
-import { hasParameterUncertainty } from "../../../metrics/estimates/verdict-reason.ts";
+import { isParameterUncertaintyDominant } from "../../../metrics/estimates/verdict-reason.ts";
 import type { ExplainedValue } from "../../../scenario/index.ts";
 import { formatWholePercent } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
@@ -12,11 +12,11 @@ import {
   type Blocks,
   groupedTable,
   type Line,
-  numeric,
+  numericColumn,
   type Section,
   section,
 } from "../../document/document.ts";
-import { hasExplicitPrecision, hasSloBelowDowntimeFloor, yearlyTime } from "../floor.ts";
+import { hasExplicitPrecision, hasSloBelowDowntimeFloor, yearlyDowntimeCell } from "../floor.ts";
 import { intervalNote, leadingServices, withConfidenceLevel } from "../services.ts";
 import { assumedValueText } from "./assumed-value-text.ts";
 import { parameterName } from "./parameter-name.ts";
@@ -45,11 +45,16 @@ export function intervalCoverageNote(result: Result, services: readonly ServiceR
 
 /** Advises measuring each uncertain parameter that is the main source of a service's uncertainty. */
 function uncertainParameterLines({ run }: Result, services: readonly ServiceResult[]): string[] {
-  const byParameter = grouped(services.filter(hasParameterUncertainty), ({ each }) => each.doubt_share[0].of);
+  const byParameter = grouped(
+    services.filter(isParameterUncertaintyDominant),
+    ({ each }) => each.doubt_share[0].of,
+  );
   return byParameter.map(([path, [{ name, each, thresholds }]]) => {
     const median = run.unknowns?.find((unknown) => unknown.name === path)?.middle;
     const keepsDigits = hasExplicitPrecision(run) || hasSloBelowDowntimeFloor({ thresholds });
-    const downtime = joinEstimateAndInterval(yearlyTime(each.downtime_per_year_given[0].value, keepsDigits));
+    const downtime = joinEstimateAndInterval(
+      yearlyDowntimeCell(each.downtime_per_year_given[0].value, keepsDigits),
+    );
     return `Measuring ${assumedValueText(path)} would narrow the CI most. If that parameter is ${median}, ${name} has ${downtime} of downtime per year.`;
   });
 }
@@ -78,12 +83,12 @@ function parameterSection(result: Result, most: number, prefix: string): Section
     groupedTable("Contribution of each uncertain parameter", groups, [
       ["parameter", ({ of }) => parameterName(of)],
       [
-        numeric("share of the variance"),
+        numericColumn("share of the variance"),
         ({ share }) => ({ estimate: formatWholePercent(share), interval: "", bar: share }),
       ],
       [
-        numeric(withConfidenceLevel("downtime per year if it is at its median", result.run)),
-        (row) => yearlyTime(row.value, hasSloBelowDowntimeFloor(row)),
+        numericColumn(withConfidenceLevel("downtime per year if it is at its median", result.run)),
+        (row) => yearlyDowntimeCell(row.value, hasSloBelowDowntimeFloor(row)),
       ],
     ]),
   );

@@ -6,7 +6,7 @@ import { renderToString } from "preact-render-to-string";
 import type { ReplayedOutage } from "../../../runner/replay/replay.ts";
 import { featuredService } from "../../../runner/replay/worst-case.ts";
 import type { WorstTimeline } from "../../../runner/replay/worst-timeline.ts";
-import { engineNotice } from "../../../storage/provenance.ts";
+import { engineMismatchNotice } from "../../../storage/provenance.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { formatDayMinute } from "../../../text/format/day-time.ts";
 import { formatCount, formatDuration } from "../../../text/format/format.ts";
@@ -17,7 +17,7 @@ import {
   type Blocks,
   type Figure,
   figure,
-  numeric,
+  numericColumn,
   quiet,
   type Section,
   section,
@@ -49,7 +49,7 @@ export function worstCaseSection(run: RunPage, prefix: string): Section | undefi
     { ...heading, summary: `An outage of ${service} that lasted ${formatDuration(longest.duration)}` },
     text(
       `${origin(timeline, result.run.horizon_s - result.run.warm_up_s)} It shows what can happen, not what to expect.`,
-      !isTimelineStored && engineNotice(result.run) !== undefined && quiet(SIMULATED_AGAIN),
+      !isTimelineStored && engineMismatchNotice(result.run) !== undefined && quiet(SIMULATED_AGAIN),
     ),
     apart === undefined && overview(timeline),
     closeUp(timeline),
@@ -143,7 +143,10 @@ function outageTable({ outages, outageCount, incidents }: WorstTimeline): Sectio
     table(title, rows, [
       ["service", ({ service }) => service],
       ["start", ({ start }) => formatDayMinute(start)],
-      [numeric("duration"), ({ censored, duration }) => (censored ? "> " : "") + formatDuration(duration)],
+      [
+        numericColumn("duration"),
+        ({ censored, duration }) => (censored ? "> " : "") + formatDuration(duration),
+      ],
       ["root cause", ({ incident = -1 }) => causeDisplayName(byNumber.get(incident)?.cause ?? "unknown")],
       ["causal chain", ({ way }) => way.join(" › ")],
       [

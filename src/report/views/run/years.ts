@@ -1,12 +1,12 @@
 /** The distribution of downtime over single years, against the error budget. */
 
-import { OBJECTIVE } from "../../../metrics/definitions/service/objective.ts";
+import { SLO_METRICS } from "../../../metrics/definitions/service/objective.ts";
 import { isApproximate } from "../../../metrics/definitions/service/pooling.ts";
-import { YEARS } from "../../../metrics/definitions/service/years.ts";
+import { YEARLY_METRICS } from "../../../metrics/definitions/service/years.ts";
 import type { ServiceEstimates } from "../../../metrics/estimates/result.ts";
 import { formatCount, formatDuration } from "../../../text/format/format.ts";
 import { nameList } from "../../../text/format/name-list.ts";
-import { formatRoughValue, PERCENT } from "../../../text/format/rough.ts";
+import { formatRoughValue, PERCENT_SCALE } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import { drawYears } from "../../charts/index.ts";
 import {
@@ -14,7 +14,7 @@ import {
   type Figure,
   figure,
   type Line,
-  numeric,
+  numericColumn,
   quiet,
   type Section,
   section,
@@ -48,8 +48,10 @@ export function yearsSection({ shown }: RunData, prefix: string): Section | unde
       `Most years have less downtime than the mean, and a few have far more. ${source}`,
       approximateYearsLine(services),
     ),
-    table("Downtime in a single year", services, [name, ...metricColumns(YEARS)], { hasTitle: true }),
-    table("Error budget", withSlo, [name, ...metricColumns(OBJECTIVE)], { hasTitle: true }),
+    table("Downtime in a single year", services, [name, ...metricColumns(YEARLY_METRICS)], {
+      hasTitle: true,
+    }),
+    table("Error budget", withSlo, [name, ...metricColumns(SLO_METRICS)], { hasTitle: true }),
     services.map((service) => yearsFigure(`${prefix}years-${service.index}-chart`, [{ label: "", service }])),
   );
 }
@@ -73,7 +75,7 @@ export function yearsFigure(
   const budget = budgets.size === 1 ? [...budgets][0] : undefined;
   const variants = curves.map(({ label, service }) => ({ label, downtimes: service.years }));
   const share = (years: Float64Array, limit: number): string =>
-    formatRoughValue(shareOver(years, limit), PERCENT);
+    formatRoughValue(shareOver(years, limit), PERCENT_SCALE);
   const description = variants
     .map(({ label, downtimes }) => {
       const breaches =
@@ -89,7 +91,7 @@ export function yearsFigure(
       ["downtime above", (mark) => formatDuration(mark) + (mark === budget ? " (error budget)" : "")],
       ...variants.map(
         ({ label, downtimes }): ColumnOf<number> => [
-          numeric(label || "share of years"),
+          numericColumn(label || "share of years"),
           (mark) => share(downtimes, mark),
         ],
       ),

@@ -3,7 +3,7 @@
  * doubtful.
  */
 import { amountText } from "../../../analysis/size/amounts.ts";
-import type { SizedDesign, Sizing, TriedFailure } from "../../../analysis/size/sizing.ts";
+import type { FailureTestOutcome, SizedDesign, Sizing } from "../../../analysis/size/sizing.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import { formatExactPercent, pluralize } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
@@ -15,7 +15,7 @@ import { type Blocks, text, warn } from "../../document/document.ts";
 
 const NAMES_MAX = 3;
 
-const OUTCOMES: Readonly<Record<NonNullable<TriedFailure["cause"]>, string>> = {
+const OUTCOMES: Readonly<Record<NonNullable<FailureTestOutcome["cause"]>, string>> = {
   quorum: "the control plane loses its quorum",
   storage: "VMs lose their storage",
   placement: "some VMs find no host that they can use",
@@ -60,7 +60,7 @@ function merged(
   );
 }
 
-function outcomeText(cause: keyof typeof OUTCOMES, [{ refusal }]: readonly TriedFailure[]): string {
+function outcomeText(cause: keyof typeof OUTCOMES, [{ refusal }]: readonly FailureTestOutcome[]): string {
   if (refusal === undefined || refusal === "out of service") return OUTCOMES[cause];
   return `${OUTCOMES[cause]} (the remaining hosts ${refusalText(refusal, true)})`;
 }

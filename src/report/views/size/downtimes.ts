@@ -6,8 +6,8 @@ import {
 } from "../../../analysis/size/sizing.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { pluralize } from "../../../text/format/format.ts";
-import { formatRoughValue, TIME } from "../../../text/format/rough.ts";
-import { type Blocks, groupedTable, numeric, quiet, text } from "../../document/document.ts";
+import { formatRoughValue, TIME_SCALE } from "../../../text/format/rough.ts";
+import { type Blocks, groupedTable, numericColumn, quiet, text } from "../../document/document.ts";
 import { downtimeText } from "../advise/phrases.ts";
 
 type Figures = Omit<ComparedDowntime, "main_cause">;
@@ -15,11 +15,11 @@ type Figures = Omit<ComparedDowntime, "main_cause">;
 const SERVICES_MAX = 3;
 
 export function downtimeCell({ downtime_s_per_year: downtime }: Figures): string {
-  return downtimeText(downtime, formatRoughValue(downtime.estimate, TIME));
+  return downtimeText(downtime, formatRoughValue(downtime.estimate, TIME_SCALE));
 }
 
 function signed(seconds: number): string {
-  return `${seconds > 0 ? "+" : "−"}${formatRoughValue(Math.abs(seconds), TIME)}`;
+  return `${seconds > 0 ? "+" : "−"}${formatRoughValue(Math.abs(seconds), TIME_SCALE)}`;
 }
 
 export function changeCell({ change_s_per_year: change }: Figures): string | false {
@@ -65,8 +65,8 @@ export function serviceTable({ today, designs, services }: Sizing, isFull: boole
   return [
     groupedTable("The downtime of each service per year", shown, [
       ["service", ({ platform }) => platform],
-      [numeric("downtime"), downtimeCell],
-      [numeric("change"), changeCell],
+      [numericColumn("downtime"), downtimeCell],
+      [numericColumn("change"), changeCell],
       ["main cause of the change", causeText],
     ]),
     text(

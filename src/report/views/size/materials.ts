@@ -3,7 +3,13 @@
  * estate.
  */
 import { amountText, gibText } from "../../../analysis/size/amounts.ts";
-import type { AccountRow, ClusterUse, HostLine, SizedDesign, Sizing } from "../../../analysis/size/sizing.ts";
+import type {
+  ClusterUtilization,
+  HostLine,
+  ReconciliationRow,
+  SizedDesign,
+  Sizing,
+} from "../../../analysis/size/sizing.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import { formatCount, formatWholePercent, pluralize } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
@@ -15,7 +21,7 @@ import {
   type ColumnOf,
   groupedTable,
   list,
-  numeric,
+  numericColumn,
   section,
   table,
   text,
@@ -23,9 +29,9 @@ import {
 import { moneyScaleOf } from "../advise/phrases.ts";
 
 const SIZE_COLUMNS: readonly ColumnOf<HostLine>[] = [
-  [numeric("cores"), ({ cores }) => cores !== null && amountText(cores)],
-  [numeric("memory"), ({ memory_bytes: bytes }) => bytes !== null && gibText(bytes)],
-  [numeric("disk"), ({ disk_bytes: bytes }) => bytes > 0 && formatTerabytes(bytes)],
+  [numericColumn("cores"), ({ cores }) => cores !== null && amountText(cores)],
+  [numericColumn("memory"), ({ memory_bytes: bytes }) => bytes !== null && gibText(bytes)],
+  [numericColumn("disk"), ({ disk_bytes: bytes }) => bytes > 0 && formatTerabytes(bytes)],
 ];
 
 /**
@@ -50,7 +56,7 @@ export function hostsToBuyTable({ designs }: Sizing): Blocks {
     ["hosts to buy", ({ count, role }) => `${formatCount(count)} × ${role}`],
     ...SIZE_COLUMNS,
     [
-      numeric("vCPUs/thread (core)"),
+      numericColumn("vCPUs/thread (core)"),
       ({ role, use }) =>
         role !== "controller" &&
         role !== "witness" &&
@@ -65,10 +71,10 @@ export function materialsSection({ clusters, licenses = [] }: SizedDesign, sizin
     cost !== null && formatRoughValue(cost, moneyScaleOf(sizing), 3);
   const use = (
     title: string,
-    key: Exclude<keyof ClusterUse, "worst_failure">,
+    key: Exclude<keyof ClusterUtilization, "worst_failure">,
     format: (share: number) => string,
   ): ColumnOf<SizedDesign["clusters"][number]> => [
-    numeric(title),
+    numericColumn(title),
     (cluster) =>
       Object.values(cluster.use?.[key] ?? {})
         .flatMap((share) => (share === null ? [] : format(share)))
@@ -86,11 +92,11 @@ export function materialsSection({ clusters, licenses = [] }: SizedDesign, sizin
       clusters.map(({ name, materials = [] }) => ({ title: name, rows: materials })),
       [
         ["role", ({ role }) => role],
-        [numeric("hosts"), ({ count }) => formatCount(count)],
-        [numeric("sockets"), ({ sockets }) => sockets?.toString()],
-        [numeric("threads"), ({ threads }) => threads?.toString()],
+        [numericColumn("hosts"), ({ count }) => formatCount(count)],
+        [numericColumn("sockets"), ({ sockets }) => sockets?.toString()],
+        [numericColumn("threads"), ({ threads }) => threads?.toString()],
         ...SIZE_COLUMNS,
-        [numeric("cost"), costOf],
+        [numericColumn("cost"), costOf],
       ],
     ),
     table("The use before and after the worst failure", clusters, [
@@ -109,7 +115,7 @@ export function materialsSection({ clusters, licenses = [] }: SizedDesign, sizin
   );
 }
 
-const FATE_TITLES: Readonly<Record<AccountRow["fate"], string>> = {
+const FATE_TITLES: Readonly<Record<ReconciliationRow["fate"], string>> = {
   today: "Today",
   carried: "Carried over",
   left: "Left behind",
@@ -130,11 +136,11 @@ export function reconciliationSection({ accounts = [] }: SizedDesign): Blocks {
       grouped(accounts, ({ fate }) => fate).map(([fate, rows]) => ({ title: FATE_TITLES[fate], rows })),
       [
         ["item", ({ item }) => item],
-        [numeric("hosts"), ({ hosts }) => hosts !== 0 && formatCount(hosts)],
-        [numeric("VMs"), ({ vms }) => vms !== 0 && amountText(vms)],
-        [numeric("vCPUs"), ({ vcpus }) => vcpus !== 0 && amountText(vcpus)],
-        [numeric("memory"), ({ memory_bytes: bytes }) => bytes !== 0 && gibText(bytes)],
-        [numeric("data"), ({ data_bytes: bytes }) => Math.abs(bytes) >= 1e9 && formatTerabytes(bytes)],
+        [numericColumn("hosts"), ({ hosts }) => hosts !== 0 && formatCount(hosts)],
+        [numericColumn("VMs"), ({ vms }) => vms !== 0 && amountText(vms)],
+        [numericColumn("vCPUs"), ({ vcpus }) => vcpus !== 0 && amountText(vcpus)],
+        [numericColumn("memory"), ({ memory_bytes: bytes }) => bytes !== 0 && gibText(bytes)],
+        [numericColumn("data"), ({ data_bytes: bytes }) => Math.abs(bytes) >= 1e9 && formatTerabytes(bytes)],
       ],
     ),
     list(

@@ -8,8 +8,8 @@ import {
   type SizedDesign,
   type Sizing,
 } from "../../../analysis/size/sizing.ts";
-import { PRODUCTION } from "../../../catalog/production.ts";
-import { TRANSLATION_KINDS } from "../../../scenario/translation/draft.ts";
+import { PRODUCTION_SETUPS } from "../../../catalog/production.ts";
+import { TRANSLATION_NOTE_KINDS } from "../../../scenario/translation/draft.ts";
 import { SIZED_FILES } from "../../../storage/run-folder.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import {
@@ -21,7 +21,7 @@ import {
 import { grouped } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { nameList } from "../../../text/format/name-list.ts";
-import { formatRoughValue, TIME } from "../../../text/format/rough.ts";
+import { formatRoughValue, TIME_SCALE } from "../../../text/format/rough.ts";
 import { shellWord } from "../../../text/shell-word.ts";
 import { formatTerabytes } from "../../../warnings/wording/overload-catalog.ts";
 import { type CostPoint, drawCosts } from "../../charts/cost-chart.ts";
@@ -32,7 +32,7 @@ import {
   type Document,
   figure,
   list,
-  numeric,
+  numericColumn,
   quiet,
   section,
   type Tone,
@@ -105,7 +105,7 @@ function conclusion({ designs }: Sizing): string {
   const best = safest.filter((design) => safest.every((other) => sizeOf(design) <= sizeOf(other)));
   const [{ hosts, verdict, cost_per_year: cost }] = best;
   const [names, s] = [
-    joined(best.map(({ platform }) => PRODUCTION[platform]?.title ?? "The present platform")),
+    joined(best.map(({ platform }) => PRODUCTION_SETUPS[platform]?.title ?? "The present platform")),
     best.length > 1 ? "" : "s",
   ];
   if (designs.length === 1) return `${names} needs ${pluralize(hosts, "host")}`;
@@ -125,10 +125,10 @@ function designTable(sizing: Sizing): Blocks {
     (isByVm && design.average_vm) || design;
   return table("The smallest design on each platform", [sizing.today ?? [], sizing.designs].flat(), [
     ["platform", ({ platform }) => platform],
-    [numeric("hosts"), ({ hosts }) => formatCount(hosts)],
+    [numericColumn("hosts"), ({ hosts }) => formatCount(hosts)],
     ["limited by", limitingChecksText],
-    [numeric(isByVm ? "VM downtime" : "downtime"), (design) => downtimeCell(figuresOf(design))],
-    [numeric("change"), (design) => changeCell(figuresOf(design))],
+    [numericColumn(isByVm ? "VM downtime" : "downtime"), (design) => downtimeCell(figuresOf(design))],
+    [numericColumn("change"), (design) => changeCell(figuresOf(design))],
     [
       "SLO",
       ({ verdict }) =>
@@ -136,7 +136,7 @@ function designTable(sizing: Sizing): Blocks {
         plain(verdict, ({ met: "good", missed: "bad", undecided: undefined } as const)[verdict]),
     ],
     [
-      numeric("cost"),
+      numericColumn("cost"),
       ({ cost_per_year: cost }) => cost !== null && formatRoughValue(cost.total, moneyScaleOf(sizing), 3),
     ],
   ]);
@@ -216,7 +216,7 @@ function details(sizing: Sizing): Blocks {
   return sizing.designs.map((design) => {
     const { platform, clusters, notes, cost_per_year: cost } = design;
     return section(
-      { id: platform, title: PRODUCTION[platform]?.title ?? platform },
+      { id: platform, title: PRODUCTION_SETUPS[platform]?.title ?? platform },
       text(
         ...clusters.map(
           ({ name, hosts, limit, disk_bytes_per_host: disk }) =>
@@ -229,7 +229,7 @@ function details(sizing: Sizing): Blocks {
       ),
       materialsSection(design, sizing),
       reconciliationSection(design),
-      TRANSLATION_KINDS.map((kind) =>
+      TRANSLATION_NOTE_KINDS.map((kind) =>
         section(
           { title: kind[0].toUpperCase() + kind.slice(1) },
           list(notes.flatMap((note) => (note.kind === kind ? note.text : []))),
@@ -260,7 +260,7 @@ function costFigure(sizing: Sizing): Blocks {
         downtime_s_per_year: { estimate, lower, upper },
       }): CostPoint => ({
         mark: platform,
-        label: `${platform}: ${pluralize(hosts, "host")}, ${downtimeText({ estimate, lower, upper }, formatRoughValue(estimate, TIME))}`,
+        label: `${platform}: ${pluralize(hosts, "host")}, ${downtimeText({ estimate, lower, upper }, formatRoughValue(estimate, TIME_SCALE))}`,
         cost: cost?.total ?? hosts,
         downtime: estimate,
         range: [lower ?? estimate, upper ?? estimate],

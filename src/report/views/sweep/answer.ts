@@ -1,7 +1,7 @@
 /** The conclusion of a sweep: the selected or best design, and how certain that is. */
 
 import type { StoredSelection } from "../../../analysis/sweep/manifest.ts";
-import { TOLERANCE_SHARE } from "../../../analysis/sweep/selector.ts";
+import { DEFAULT_INDIFFERENCE_SHARE } from "../../../analysis/sweep/selector.ts";
 import type { SloVerdict } from "../../../metrics/definitions/service/objective.ts";
 import { REPLICATIONS_TO_DECIDE_MIN } from "../../../metrics/definitions/service/objective.ts";
 import { DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
@@ -13,11 +13,11 @@ import {
   pluralize,
 } from "../../../text/format/format.ts";
 import { nameList } from "../../../text/format/name-list.ts";
-import { formatRoughValue, joinEstimateAndInterval, TIME } from "../../../text/format/rough.ts";
+import { formatRoughValue, joinEstimateAndInterval, TIME_SCALE } from "../../../text/format/rough.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import type { Tone } from "../../document/document.ts";
 import type { DesignResult, DesignService, SweepData } from "../../read/sweep.ts";
-import { isBelowFloor, yearlyTime } from "../floor.ts";
+import { isBelowFloor, yearlyDowntimeCell } from "../floor.ts";
 import { designList, designName } from "./names.ts";
 
 export interface SweepAnswer {
@@ -224,7 +224,7 @@ function marginText({ designs }: SweepData, selection: StoredSelection): string 
     selection.indifference_s_per_year.some((seconds) => seconds !== null) &&
       `${zone(selection)} of its error budget`,
     slos.some(({ measure }) => measure === "windows" || measure === "years") &&
-      `${formatExactPercent(TOLERANCE_SHARE)} of its allowed share of breaches`,
+      `${formatExactPercent(DEFAULT_INDIFFERENCE_SHARE)} of its allowed share of breaches`,
   ]
     .filter(Boolean)
     .join(" or ");
@@ -323,7 +323,7 @@ function lowestSentence(data: SweepData, lowest: readonly DesignResult[]): strin
   const soFar = data.run.interrupted ? " so far" : "";
   if (lowest.length === 1) return `Design ${designName(data, lowest[0])} has the lowest downtime${soFar}.`;
   const negligible = data.run.ties?.[decidingServiceIndex(data)].negligible_s_per_year;
-  const margin = negligible ? ` or under ${formatRoughValue(negligible, TIME)} a year` : "";
+  const margin = negligible ? ` or under ${formatRoughValue(negligible, TIME_SCALE)} a year` : "";
   const tied = lowest.length === data.designs.length ? "all designs" : designList(data, lowest);
   return `The lowest downtime${soFar} is a tie between ${tied}, whose differences are uncertain${margin}.`;
 }
@@ -338,7 +338,7 @@ function verdictOf({ services }: DesignResult): SloVerdict {
 function downtimeSentence(data: SweepData, { services }: DesignResult): string {
   const service = services[decidingServiceIndex(data)];
   const { name, downtime } = service;
-  const formatted = yearlyTime(downtime, needsSubFloorDigits(data, service));
+  const formatted = yearlyDowntimeCell(downtime, needsSubFloorDigits(data, service));
   if (downtime.estimate !== 0)
     return `The expected downtime of ${name} is ${joinEstimateAndInterval(formatted)} per year.`;
   const bound = formatted.interval === "" ? "" : ` (downtime ${formatted.interval} per year)`;

@@ -19,7 +19,7 @@ import {
 } from "./answer.ts";
 import {
   budgetText,
-  commonSlo,
+  commonAvailabilityTarget,
   costCell,
   designTable,
   downtimeCell,
@@ -104,7 +104,7 @@ function drawDesigns(
       };
     }),
   );
-  const slo = commonSlo(designs, service);
+  const slo = commonAvailabilityTarget(designs, service);
   const reference = slo === undefined ? "error budget" : budgetText(slo);
   const isBudgetOff = results.some(
     ({ target }, i) => target !== undefined && rows[i].reference === undefined,

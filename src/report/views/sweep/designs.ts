@@ -18,7 +18,7 @@ import {
   type Cell,
   type ColumnOf,
   type Line,
-  numeric,
+  numericColumn,
   quiet,
   section,
   type TableBlock,
@@ -27,7 +27,7 @@ import {
   withNote,
 } from "../../document/document.ts";
 import type { DesignResult, DesignService, SweepData } from "../../read/sweep.ts";
-import { flooredAvailability, yearlyTime } from "../floor.ts";
+import { flooredAvailability, yearlyDowntimeCell } from "../floor.ts";
 import { shortDuration } from "../run/recovery.ts";
 import { DEGRADED_SHOWN_MIN, withConfidenceLevel } from "../services.ts";
 import { VERDICTS } from "../verdict.ts";
@@ -36,7 +36,7 @@ import { parameterNames } from "./names.ts";
 import { hasNonLongRunSlo, sloTables } from "./slos.ts";
 
 /** How many services a sweep report shows, and how many table rows for each. */
-export interface SweepLimits {
+export interface SweepViewLimits {
   readonly services: number;
   readonly rows: number;
 }
@@ -53,7 +53,7 @@ const STATUS_CELLS: Readonly<Record<SelectionStatus, Cell | string>> = {
 };
 
 /** Returns the tables of designs for each service. */
-export function designSections(data: SweepData, answer: SweepAnswer, limits: SweepLimits): Blocks {
+export function designSections(data: SweepData, answer: SweepAnswer, limits: SweepViewLimits): Blocks {
   if (data.designs.length === 0) return [];
   const sections = data.run.services.slice(0, limits.services).map((_, service) => {
     const { shown, note } = shortened(data, answer, service, limits.rows);
@@ -73,12 +73,12 @@ export function briefTable(data: SweepData, answer: SweepAnswer, service: number
   const { shown, note } = shortened(data, answer, service, rows);
   const columns: ColumnOf<DesignResult>[] = [
     ...designColumns(data),
-    [numeric("cost"), (design) => costsDiffer(data.designs) && costCell(data, design)],
+    [numericColumn("cost"), (design) => costsDiffer(data.designs) && costCell(data, design)],
     ["selection", (design) => withoutReason(selectionCell(data, design))],
-    [numeric("SLO"), (design) => ownSloText(data, design, service)],
+    [numericColumn("SLO"), (design) => ownSloText(data, design, service)],
     ["verdict", (design) => withoutReason(verdictCell(data, design, design.services[service]))],
     [
-      numeric(withConfidenceLevel("downtime/year", data.run)),
+      numericColumn(withConfidenceLevel("downtime/year", data.run)),
       ({ services }) => downtimeCell(data, services[service]),
     ],
     replicationsColumn(data),
@@ -113,7 +113,7 @@ function shortened(
 function serviceHeading({ designs, run }: SweepData, service: number): string {
   const name = run.services[service];
   const hasOthers = designs.some(({ services }) => hasNonLongRunSlo(services[service].slos));
-  const slo = hasOthers ? undefined : commonSlo(designs, service);
+  const slo = hasOthers ? undefined : commonAvailabilityTarget(designs, service);
   if (slo !== undefined) return `${name}: SLO ${formatExactPercent(slo)}, ${budgetText(slo)} per year`;
   const [words, ...others] = new Set(designs.map(({ services }) => sloText(services[service])));
   return words === undefined || others.length > 0 ? name : `${name}: SLO ${words}`;
@@ -139,13 +139,19 @@ export function serviceTable(data: SweepData, design: DesignResult, limit: numbe
     design.services.slice(0, limit),
     [
       ["service", ({ name }) => name],
-      [numeric("SLO"), sloText],
+      [numericColumn("SLO"), sloText],
       ["SLO verdict", (service) => verdictCell(data, design, service)],
-      [numeric(withConfidenceLevel("availability", data.run)), (service) => availabilityCell(data, service)],
-      [numeric(withConfidenceLevel("downtime per year", data.run)), (service) => downtimeCell(data, service)],
-      [numeric(withConfidenceLevel("degraded per year", data.run)), degradedCell],
       [
-        numeric("error budget per year"),
+        numericColumn(withConfidenceLevel("availability", data.run)),
+        (service) => availabilityCell(data, service),
+      ],
+      [
+        numericColumn(withConfidenceLevel("downtime per year", data.run)),
+        (service) => downtimeCell(data, service),
+      ],
+      [numericColumn(withConfidenceLevel("degraded per year", data.run)), degradedCell],
+      [
+        numericColumn("error budget per year"),
         ({ target }) => target !== undefined && formatDuration(yearlyErrorBudgetOf(target)),
       ],
     ],
@@ -164,20 +170,20 @@ export function designTable(
   );
   return table(`Results of ${data.run.services[service]} by design`, designs, [
     ...designColumns(data),
-    [{ ...numeric("cost"), startsPart: true }, (design) => hasCosts && costCell(data, design)],
+    [{ ...numericColumn("cost"), startsPart: true }, (design) => hasCosts && costCell(data, design)],
     ["selection", (design) => selectionCell(data, design)],
-    [numeric("SLO"), (design) => ownSloText(data, design, service)],
+    [numericColumn("SLO"), (design) => ownSloText(data, design, service)],
     ["SLO verdict", (design) => verdictCell(data, design, design.services[service])],
     [
-      numeric(withConfidenceLevel("downtime per year", data.run)),
+      numericColumn(withConfidenceLevel("downtime per year", data.run)),
       ({ services }) => downtimeCell(data, services[service]),
     ],
     [
-      numeric(withConfidenceLevel("degraded per year", data.run)),
+      numericColumn(withConfidenceLevel("degraded per year", data.run)),
       ({ services }) => isAnyDegraded && (degradedCell(services[service]) ?? "none seen"),
     ],
     [
-      { ...numeric("availability"), isOptional: true },
+      { ...numericColumn("availability"), isOptional: true },
       ({ services }) => availabilityCell(data, services[service]).estimate,
     ],
     [
@@ -210,7 +216,7 @@ function replicationsColumn({ designs, run }: SweepData): ColumnOf<DesignResult>
     run.selection !== undefined ||
     designs.some(({ replications }) => replications !== run.replications.per_point);
   return [
-    { ...numeric("replications"), isOptional: true },
+    { ...numericColumn("replications"), isOptional: true },
     ({ replications }) => isShown && formatCount(replications),
   ];
 }
@@ -226,7 +232,7 @@ function ownSloText({ designs }: SweepData, { services }: DesignResult, service:
 }
 
 function degradedCell({ degraded }: DesignService): Cell | undefined {
-  return degraded && yearlyTime(degraded, false);
+  return degraded && yearlyDowntimeCell(degraded, false);
 }
 
 function recoveryTable(
@@ -246,12 +252,12 @@ function recoveryTable(
           ({ design }) => design.values[i] ?? "unchanged",
         ],
       ),
-      [numeric("p95 recovery time"), ({ recoveryTime }) => shortDuration(recoveryTime)],
+      [numericColumn("p95 recovery time"), ({ recoveryTime }) => shortDuration(recoveryTime)],
       [
-        numeric(withConfidenceLevel("chance in a year", data.run), "data loss"),
+        numericColumn(withConfidenceLevel("chance in a year", data.run), "data loss"),
         ({ lossChance }) => lossChance && formatRareChance(lossChance),
       ],
-      [numeric("mean", "data loss"), ({ meanLoss }) => shortDuration(meanLoss)],
+      [numericColumn("mean", "data loss"), ({ meanLoss }) => shortDuration(meanLoss)],
     ])
   );
 }
@@ -279,7 +285,7 @@ export function selectionCell(
 }
 
 export function downtimeCell(data: SweepData, service: DesignService): Cell {
-  return yearlyTime(service.downtime, needsSubFloorDigits(data, service));
+  return yearlyDowntimeCell(service.downtime, needsSubFloorDigits(data, service));
 }
 
 function availabilityCell(data: SweepData, service: DesignService): Cell {
@@ -299,7 +305,10 @@ function sloText({ slos, target }: DesignService): string | undefined {
  * Returns the availability target of the service with index `service`, or undefined unless all designs have
  * the same target.
  */
-export function commonSlo(designs: readonly DesignResult[], service: number): number | undefined {
+export function commonAvailabilityTarget(
+  designs: readonly DesignResult[],
+  service: number,
+): number | undefined {
   const [first, ...others] = new Set(designs.map(({ services }) => services[service].target));
   return others.length === 0 ? first : undefined;
 }

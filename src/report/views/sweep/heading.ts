@@ -20,7 +20,10 @@ export function titleOf({ run: { scenario, scenarios = [scenario] } }: SweepData
  * Builds a sweep's conclusion: which parameters mattered, then which designs meet their SLOs and which are
  * best.
  */
-export function conclusion(data: SweepData, { sentences: [first, ...others], tone }: SweepAnswer): Blocks {
+export function sweepConclusionBlocks(
+  data: SweepData,
+  { sentences: [first, ...others], tone }: SweepAnswer,
+): Blocks {
   const finding = parameterFindingSentences(data);
   return text(
     finding.length > 0 && finding.join(" "),

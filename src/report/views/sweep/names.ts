@@ -1,7 +1,7 @@
 /** Short names for the parameters and designs of a sweep. */
 
 import { namesOfParameters } from "../../../analysis/sweep/names.ts";
-import { scopeOf } from "../../../analysis/sweep/scope.ts";
+import { describeDesignSubset } from "../../../analysis/sweep/scope.ts";
 import { formatCount } from "../../../text/format/format.ts";
 import { nameList } from "../../../text/format/name-list.ts";
 import type { DesignResult, SweepData } from "../../read/sweep.ts";
@@ -19,7 +19,7 @@ export function parameterNames({
  * platform=openstack".
  */
 export function designScope(data: SweepData, some: readonly DesignResult[]): string {
-  return scopeOf(parameterNames(data), data.designs, some).text;
+  return describeDesignSubset(parameterNames(data), data.designs, some).text;
 }
 
 /** The most design numbers, or ranges of them, that a sentence lists. */
@@ -30,7 +30,7 @@ const NUMBERS_MAX = 8;
  * otherwise by their numbers.
  */
 export function designList(data: SweepData, some: readonly DesignResult[]): string {
-  const { text, isExact } = scopeOf(parameterNames(data), data.designs, some);
+  const { text, isExact } = describeDesignSubset(parameterNames(data), data.designs, some);
   if (isExact) return `the ${formatCount(some.length)} designs ${text}`;
   const numbers = some.map(({ number }) => String(number));
   return `designs ${nameList(numbers, NUMBERS_MAX, " and ")}`;

@@ -7,8 +7,8 @@ import { importGapsSection } from "../import-gaps.ts";
 import { engineBanner } from "../warnings.ts";
 import { decidingServiceIndex, sweepAnswerOf } from "./answer.ts";
 import { downtimeFigure } from "./chart.ts";
-import { designSections, moreServicesLine, type SweepLimits, serviceTable } from "./designs.ts";
-import { conclusion, multipleComparisonsNote, setupText, titleOf } from "./heading.ts";
+import { designSections, moreServicesLine, type SweepViewLimits, serviceTable } from "./designs.ts";
+import { multipleComparisonsNote, setupText, sweepConclusionBlocks, titleOf } from "./heading.ts";
 import { overloadedSection } from "./overloaded.ts";
 import {
   mainCausesLine,
@@ -20,7 +20,7 @@ import {
 import { designCommands, reproduceBlocks } from "./reproduce.ts";
 import { rankingOf, sensitivityFigure, sensitivitySections } from "./sensitivity.ts";
 
-const REPORT: SweepLimits = { services: 10, rows: 200 };
+const REPORT: SweepViewLimits = { services: 10, rows: 200 };
 
 /** The most services that get a chart. */
 const CHARTS_MAX = 3;
@@ -48,7 +48,7 @@ export function sweepReport(data: StoredSweep): Document {
         title: run.selection === undefined ? "What mattered" : "Ranking and selection",
         label: "Result",
       },
-      conclusion(data, answer),
+      sweepConclusionBlocks(data, answer),
       text(
         mainCausesLine(data, first),
         sweepOmittedCausesLine(data, first),

@@ -2,9 +2,9 @@
 
 import type { StoredParameter } from "../../../analysis/sweep/manifest.ts";
 import { rawText } from "../../../analysis/sweep/parse-parameters.ts";
-import { BASELINE } from "../../../analysis/sweep/scenarios.ts";
+import { BASELINE_VARIANT_NAME } from "../../../analysis/sweep/scenarios.ts";
 import { scenarioFolders } from "../../../analysis/sweep/store.ts";
-import type { Request } from "../../../runner/checkpoints/request.ts";
+import type { StoredRequest } from "../../../runner/checkpoints/request.ts";
 import { toFlowYaml } from "../../../scenario/schema/type.ts";
 import { provenanceOf } from "../../../storage/provenance.ts";
 import { SCENARIO_FILE } from "../../../storage/run-folder.ts";
@@ -87,7 +87,7 @@ function commandOf({
   method,
   confidence,
   replications: size,
-}: Request): string | undefined {
+}: StoredRequest): string | undefined {
   const named = scenarioArguments(scenarios);
   if (sweep === undefined || named === undefined) return undefined;
   const { set, plan, select } = sweep;
@@ -120,11 +120,11 @@ function commandOf({
 }
 
 /** Returns the arguments that name the stored scenarios, or undefined if the command cannot express them. */
-function scenarioArguments(scenarios: Request["scenarios"]): string[] | undefined {
+function scenarioArguments(scenarios: StoredRequest["scenarios"]): string[] | undefined {
   if (scenarios.some(({ changes = {} }) => Object.keys(changes).some((path) => path !== "horizon")))
     return undefined;
   const variants = new Set(scenarios.map(({ variant }) => variant));
-  const options = [...variants].map((variant = BASELINE) => `--variant ${shellWord(variant)}`);
+  const options = [...variants].map((variant = BASELINE_VARIANT_NAME) => `--variant ${shellWord(variant)}`);
   if (variants.size === 1) return [...storedFiles(scenarios), ...(variants.has(undefined) ? [] : options)];
   return new Set(scenarios.map(({ sha256 }) => sha256)).size === 1 ? [SCENARIO_FILE, ...options] : undefined;
 }

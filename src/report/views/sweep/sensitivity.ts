@@ -1,15 +1,15 @@
 /** Tables and charts of the sensitivity of downtime to the parameters of a sweep. */
 import type { Sensitivity, SensitivityMeasure } from "../../../analysis/sweep/sensitivity.ts";
 import { SENSITIVITY } from "../../../tables/tables.ts";
-import { type Formatted, formatDurationChange, pluralize } from "../../../text/format/format.ts";
-import { formatRoughInterval, joinEstimateAndInterval, TIME } from "../../../text/format/rough.ts";
+import { type FormattedEstimate, formatDurationChange, pluralize } from "../../../text/format/format.ts";
+import { formatRoughInterval, joinEstimateAndInterval, TIME_SCALE } from "../../../text/format/rough.ts";
 import { drawIntervals, drawShares } from "../../charts/index.ts";
 import {
   type Blocks,
   type Cell,
   type Figure,
   figure,
-  numeric,
+  numericColumn,
   quiet,
   type Section,
   section,
@@ -19,7 +19,7 @@ import {
 } from "../../document/document.ts";
 import type { SweepData } from "../../read/sweep.ts";
 import { withConfidenceLevel } from "../services.ts";
-import { moreServicesLine, type SweepLimits } from "./designs.ts";
+import { moreServicesLine, type SweepViewLimits } from "./designs.ts";
 import { parameterNames } from "./names.ts";
 
 /** How the parameters are ranked for one kind of sweep. */
@@ -78,7 +78,7 @@ export interface SensitivityData {
 }
 
 /** The sensitivity of one service's downtime to each sweep parameter, largest first. */
-export interface Ranking extends RankingMethod {
+export interface ParameterRanking extends RankingMethod {
   readonly service: string;
   readonly effects: readonly ParameterEffect[];
 }
@@ -92,7 +92,7 @@ interface ParameterEffect extends Sensitivity {
 /**
  * Ranks the sweep parameters by their influence on `service`. Returns undefined without sensitivity measures.
  */
-export function rankingOf(data: SensitivityData, service: string): Ranking | undefined {
+export function rankingOf(data: SensitivityData, service: string): ParameterRanking | undefined {
   const rows = data.sensitivities.filter((row) => row.service === service);
   const method = METHODS.find(({ measure }) => rows.some((row) => row.measure === measure));
   if (method === undefined) return undefined;
@@ -113,7 +113,12 @@ export function rankingOf(data: SensitivityData, service: string): Ranking | und
 }
 
 /** Names the most influential sweep parameter, and says whether the runner-up could matter as much. */
-export function largestEffectSentence({ service, term, measure, effects: [first, second] }: Ranking): string {
+export function largestEffectSentence({
+  service,
+  term,
+  measure,
+  effects: [first, second],
+}: ParameterRanking): string {
   if (!hasInterval(first) || first.estimate === 0)
     return `No parameter had a measurable effect on the downtime of ${service}.`;
   const sentence = `${first.label} has the largest estimated effect on the downtime of ${service}. Its ${term} is ${joinEstimateAndInterval(formatted(first))}${measure === "mu_star" ? " per year" : ""}.`;
@@ -122,7 +127,7 @@ export function largestEffectSentence({ service, term, measure, effects: [first,
   return isClose ? `${sentence} The CIs do not rule out that ${second.label} has a larger effect.` : sentence;
 }
 
-export function sensitivitySections(data: SweepData, limits: SweepLimits): Blocks {
+export function sensitivitySections(data: SweepData, limits: SweepViewLimits): Blocks {
   const sections = data.run.services
     .slice(0, limits.services)
     .flatMap((_, service) => effectSection(data, service, limits.rows, service === 0) ?? []);
@@ -149,7 +154,7 @@ export function effectSection(
   );
 }
 
-export function sensitivityFigure(data: SweepData, ranking: Ranking): Figure {
+export function sensitivityFigure(data: SweepData, ranking: ParameterRanking): Figure {
   const { service, term, measure, effects } = ranking;
   const shown = effects.slice(0, CHART_ROWS_MAX);
   const part = shown.length < effects.length ? `, the ${shown.length} largest of ${effects.length}` : "";
@@ -181,7 +186,7 @@ export function sensitivityFigure(data: SweepData, ranking: Ranking): Figure {
  */
 export function effectTable(
   data: SensitivityData,
-  ranking: Ranking,
+  ranking: ParameterRanking,
   limit: number,
   extra?: readonly [string, (parameter: string) => string],
 ): TableBlock | undefined {
@@ -194,16 +199,16 @@ export function effectTable(
   };
   return table(`Sensitivity of ${service} by parameter`, effects.slice(0, limit), [
     ["parameter", ({ label }) => label],
-    [numeric(withConfidenceLevel(heading, data.run)), withBar],
+    [numericColumn(withConfidenceLevel(heading, data.run)), withBar],
     [
-      numeric(withConfidenceLevel(second?.heading ?? "", data.run)),
+      numericColumn(withConfidenceLevel(second?.heading ?? "", data.run)),
       (effect) => effect.second && formatted(effect.second),
     ],
     [extra?.[0] ?? "", ({ parameter }) => extra?.[1](parameter)],
   ]);
 }
 
-function formatted(effect: Sensitivity): Formatted {
+function formatted(effect: Sensitivity): FormattedEstimate {
   const { measure, estimate, lower, upper } = effect;
   if (Number.isNaN(estimate)) return { estimate: "downtime does not vary", interval: "" };
   const decimals = upper - lower < 0.015 && upper > lower ? 1 : 0;
@@ -212,7 +217,7 @@ function formatted(effect: Sensitivity): Formatted {
     ? { estimate: `${percent(estimate)} %`, interval: `${percent(lower)} … ${percent(upper)} %` }
     : measure === "change"
       ? formatDurationChange(effect)
-      : formatRoughInterval(effect, TIME);
+      : formatRoughInterval(effect, TIME_SCALE);
   return hasInterval(effect) ? result : { ...result, interval: "too few outages for a CI" };
 }
 

@@ -6,12 +6,17 @@
 import { formatRareChance } from "../../../text/format/chance.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
-import { chanceOrBound, formatRoughInterval, formatRoughValue, PERCENT } from "../../../text/format/rough.ts";
+import {
+  formatChanceOrBound,
+  formatRoughInterval,
+  formatRoughValue,
+  PERCENT_SCALE,
+} from "../../../text/format/rough.ts";
 import {
   type Blocks,
   type Cell,
   type ColumnOf,
-  numeric,
+  numericColumn,
   quiet,
   table,
   text,
@@ -63,16 +68,19 @@ export function sloTables(data: SweepData, designs: readonly DesignResult[], ser
         ),
         ["verdict", ({ design, slo }) => verdictCell(data, design, slo)],
         [
-          numeric(withConfidenceLevel(isRecovery ? chance : BUDGET_USED[first.measure], data.run)),
+          numericColumn(withConfidenceLevel(isRecovery ? chance : BUDGET_USED[first.measure], data.run)),
           ({ slo: { value, limit } }) =>
             value &&
             (isRecovery ? formatRareChance(value) : percentCell(isTime ? used(value, limit) : value)),
         ],
         [
-          numeric("per window", chance),
+          numericColumn("per window", chance),
           ({ slo }) => slo.measure !== "windows" && chanceText(slo.windowBreach),
         ],
-        [numeric("per year", chance), ({ slo }) => slo.measure !== "years" && chanceText(slo.yearBreach)],
+        [
+          numericColumn("per year", chance),
+          ({ slo }) => slo.measure !== "years" && chanceText(slo.yearBreach),
+        ],
       ],
       { hasTitle: true },
     );
@@ -109,10 +117,10 @@ function used(value: Estimate, limit: number): Estimate | undefined {
 function percentCell(share: Estimate | undefined): Cell | undefined {
   if (share === undefined) return undefined;
   return share.estimate === 0
-    ? { estimate: `< ${formatRoughValue(share.upper, PERCENT)}`, interval: "" }
-    : formatRoughInterval(share, PERCENT);
+    ? { estimate: `< ${formatRoughValue(share.upper, PERCENT_SCALE)}`, interval: "" }
+    : formatRoughInterval(share, PERCENT_SCALE);
 }
 
 function chanceText(chance: Estimate | undefined): string | undefined {
-  return chance && chanceOrBound(chance);
+  return chance && formatChanceOrBound(chance);
 }

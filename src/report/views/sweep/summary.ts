@@ -1,12 +1,12 @@
 /** The result of a sweep in the terminal: one screen, or everything with `--full`. */
-import { formatDuration, formatExpected, pluralize } from "../../../text/format/format.ts";
+import { formatDuration, formatExpectedCount, pluralize } from "../../../text/format/format.ts";
 import { shellWord } from "../../../text/shell-word.ts";
 import { type Blocks, type Document, type Line, quiet, text } from "../../document/document.ts";
 import type { SweepData } from "../../read/sweep.ts";
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import { decidingServiceIndex, type SweepAnswer, sortedDesigns, sweepAnswerOf } from "./answer.ts";
-import { briefTable, designSections, type SweepLimits } from "./designs.ts";
-import { conclusion, multipleComparisonsNote, setupText, titleOf } from "./heading.ts";
+import { briefTable, designSections, type SweepViewLimits } from "./designs.ts";
+import { multipleComparisonsNote, setupText, sweepConclusionBlocks, titleOf } from "./heading.ts";
 import { overloadedSection } from "./overloaded.ts";
 import {
   firstWarningLines,
@@ -21,19 +21,19 @@ import { effectSection, sensitivitySections } from "./sensitivity.ts";
 
 const ROWS_ON_SCREEN = 20;
 const OVERLOADED_ON_SCREEN = 6;
-const FULL: SweepLimits = { services: Infinity, rows: 200 };
+const FULL: SweepViewLimits = { services: Infinity, rows: 200 };
 
-export interface SweepOutput {
+export interface SweepOutputOptions {
   readonly folder: string;
   /** Whether the sweep overwrote an earlier result in `folder`. */
   readonly replaced: boolean;
   readonly full?: boolean;
 }
 
-export function sweepSummary(data: SweepData, output: SweepOutput): Document {
+export function sweepSummary(data: SweepData, output: SweepOutputOptions): Document {
   const answer = sweepAnswerOf(data);
   const blocks = [
-    conclusion(data, answer),
+    sweepConclusionBlocks(data, answer),
     output.full ? everything(data, answer) : oneScreen(data, answer),
     text(...closingLines(data, output)),
   ];
@@ -87,13 +87,13 @@ function everything(data: SweepData, answer: SweepAnswer): Blocks {
     text(
       multipleComparisonsNote(data),
       quiet(
-        `Simulated ${pluralize(replications.finished, "replication")} (${formatExpected(timing.simulated_years)} years) in ${formatDuration(timing.wall_s)} on ${threads}.`,
+        `Simulated ${pluralize(replications.finished, "replication")} (${formatExpectedCount(timing.simulated_years)} years) in ${formatDuration(timing.wall_s)} on ${threads}.`,
       ),
     ),
   ];
 }
 
-function closingLines(data: SweepData, { folder, replaced }: SweepOutput): Line[] {
+function closingLines(data: SweepData, { folder, replaced }: SweepOutputOptions): Line[] {
   const service = decidingServiceIndex(data);
   const worst = sortedDesigns(data.designs, service).at(-1);
   const hasOutages = worst !== undefined && worst.services[service].downtime.estimate > 0;

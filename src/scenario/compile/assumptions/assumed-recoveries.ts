@@ -6,18 +6,18 @@ import { isNever, valueAt as quantile } from "../../../kernel/distributions.ts";
 import type { Model } from "../../../model/model.ts";
 import { Parts } from "../../../model/parts.ts";
 import type { AssumedRecovery } from "../../../model/uncertainty/assumptions.ts";
-import type { Resolved } from "../../load/load.ts";
+import type { ResolvedScenario } from "../../load/load.ts";
 import { pathText, valueAt } from "../../paths.ts";
 
 /**
  * Returns the manual recoveries that the model assumes by default. Returns none for a 0.1.0 scenario, whose
  * format has no keys to turn them off.
  */
-export function assumedRecoveries(resolved: Resolved, model: Model): AssumedRecovery[] {
+export function assumedRecoveries(resolved: ResolvedScenario, model: Model): AssumedRecovery[] {
   return resolved.legacy ? [] : [...quorumRestores(resolved, model), ...manualRestarts(resolved, model)];
 }
 
-function quorumRestores({ scenario }: Resolved, model: Model): AssumedRecovery[] {
+function quorumRestores({ scenario }: ResolvedScenario, model: Model): AssumedRecovery[] {
   const parts = new Parts(model);
   return Object.entries(scenario.services ?? {}).flatMap(([service, { quorum = {} }]) =>
     Object.entries(quorum).flatMap(([name, { times }]) => {
@@ -36,7 +36,7 @@ function quorumRestores({ scenario }: Resolved, model: Model): AssumedRecovery[]
   );
 }
 
-function manualRestarts({ written }: Resolved, model: Model): AssumedRecovery[] {
+function manualRestarts({ written }: ResolvedScenario, model: Model): AssumedRecovery[] {
   const parts = new Parts(model);
   return model.clusters.flatMap(({ name, recovery, instances }) => {
     const path = ["clusters", name, "recovery"];

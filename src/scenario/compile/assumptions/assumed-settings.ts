@@ -6,7 +6,7 @@ import type { PlausibleRange } from "../../../catalog/sourced-default.ts";
 import { type Distribution, mean, valueAt } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Scaling } from "../../../model/uncertainty/assumptions.ts";
-import type { Dependence, RangedValue } from "../../../statistics/uncertainty/plausible-range.ts";
+import type { AssumedSetting, SettingDependence } from "../../../statistics/uncertainty/plausible-range.ts";
 import type { ScaledTime } from "../../../statistics/uncertainty/race.ts";
 import { parseUnit } from "../../../text/units.ts";
 import { type KeyPath, pathText } from "../../paths.ts";
@@ -31,8 +31,8 @@ function quantilesOf(amount: Summand[0]): Float64Array {
 }
 
 export class AssumedSettings {
-  readonly settings: RangedValue[] = [];
-  readonly dependences: Dependence[] = [];
+  readonly settings: AssumedSetting[] = [];
+  readonly dependences: SettingDependence[] = [];
   readonly #assumed: ReadonlyMap<string, ExplainedValue>;
   readonly #settingAt = new Map<string, number>();
   readonly #assumptionOf = new Map<PlausibleRange, number>();

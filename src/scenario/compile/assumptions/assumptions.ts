@@ -11,13 +11,13 @@ import { partsOfTerms } from "../../../model/structure/terms.ts";
 import type {
   Assumptions,
   CascadeScalings,
-  DataScalings,
   FailureScalings,
   RecoveryScalings,
   Scaling,
+  ServiceDataScalings,
 } from "../../../model/uncertainty/assumptions.ts";
-import type { Resolved } from "../../load/load.ts";
-import { taskResponsePath } from "../../load/task-response.ts";
+import type { ResolvedScenario } from "../../load/load.ts";
+import { responseTimePath } from "../../load/task-response.ts";
 import type { KeyPath } from "../../paths.ts";
 import { RATE_KEYS } from "../../schema/rate-multiplier.ts";
 import type { Compilation } from "../compilation.ts";
@@ -26,7 +26,7 @@ import { AssumedSettings, type Summand } from "./assumed-settings.ts";
 
 /** Returns the assumed rates and times of `model`, or undefined if no failure uses an assumed value. */
 export function compileAssumptions(
-  { assumed, scenario }: Resolved,
+  { assumed, scenario }: ResolvedScenario,
   compilation: Compilation,
   model: Model,
 ): Assumptions | undefined {
@@ -176,7 +176,7 @@ class AssumptionCompiler {
     ];
   }
 
-  #ofData({ service, members, failover }: ServiceData): DataScalings {
+  #ofData({ service, members, failover }: ServiceData): ServiceDataScalings {
     const { services, crews } = this.#model;
     const { crew, isAutomatic, takes, repair, failureChance } = failover;
     const response: Summand =
@@ -200,7 +200,7 @@ class AssumptionCompiler {
    */
   #taskResponseIn(cluster: number): Summand {
     const { name = "", assumedResponse = 0 } = this.#model.clusters[cluster] ?? {};
-    const path = taskResponsePath(name);
+    const path = responseTimePath(name);
     return name === "" || this.#assumed.has(path) ? [assumedResponse, path] : this.#responseIn(cluster);
   }
 

@@ -10,7 +10,7 @@ import type { EffectSpec } from "../../schema/effects.ts";
 import type { Compilation } from "../compilation.ts";
 import { effectOf } from "../dependencies.ts";
 import { reachableFrom } from "../reach.ts";
-import { withEnclosing } from "./domain-graph.ts";
+import { withAncestorDomains } from "./domain-graph.ts";
 
 /** The failure effects that make a location unreachable from outside. */
 const UNREACHABLE: readonly (Effect | undefined)[] = ["cut-off", "partition"];
@@ -79,7 +79,7 @@ export function scriptedDomainEffects(
     requirements.filter(({ effect }) => hostsInside.has(host) || effect === "down"),
   );
   const inUse = new Set(
-    withEnclosing(
+    withAncestorDomains(
       compilation,
       needs.flatMap((requirement) => requirement.domains),
     ),

@@ -6,7 +6,7 @@ import { reachableFrom } from "../reach.ts";
  * Returns the domains listed in `inside`, followed by all domains that contain them or that they depend on,
  * nearest first.
  */
-export function withEnclosing(
+export function withAncestorDomains(
   { domains }: { readonly domains: readonly Domain[] },
   inside: readonly number[],
 ): number[] {

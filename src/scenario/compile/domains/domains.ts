@@ -5,7 +5,7 @@ import type { Effect } from "../../../model/effects.ts";
 import { linkedSites } from "../../../model/sites.ts";
 import type { DomainSpec } from "../../schema/domains.ts";
 import { effectName } from "../../schema/effects.ts";
-import { KINDS } from "../../schema/kinds.ts";
+import { DOMAIN_KINDS } from "../../schema/kinds.ts";
 import type { Compilation } from "../compilation.ts";
 import { countOf, type DeclaredHost, hostsNamed } from "../counts.ts";
 import {
@@ -13,14 +13,14 @@ import {
   effectOf,
   inheritedRequirementsOf,
   locationRequirement,
-  placesOf,
+  locationsOfMember,
   requirementsForNeeds,
 } from "../dependencies.ts";
 import { addProcesses } from "../failures/processes.ts";
 import { checkDepth } from "../limits.ts";
-import { type Member, membersOf } from "../members.ts";
-import { positionsBy } from "../positions-by.ts";
-import { ancestorsOf, domainParentsLookup, withEnclosing } from "./domain-graph.ts";
+import { type HostOrDomainMember, membersOf } from "../members.ts";
+import { groupIndicesBy } from "../positions-by.ts";
+import { ancestorsOf, domainParentsLookup, withAncestorDomains } from "./domain-graph.ts";
 import { checkLinkEnds, pairsBetween } from "./links.ts";
 
 /** The domains that one entry of the scenario creates. */
@@ -32,7 +32,7 @@ interface DeclaredDomains {
    * host. Empty if the scenario key `per` names no hosts.
    */
   readonly hosts: readonly DeclaredHost[];
-  readonly members: readonly Member[];
+  readonly members: readonly HostOrDomainMember[];
   readonly indices: readonly number[];
 }
 
@@ -47,7 +47,7 @@ export function addDomains(compilation: Compilation): void {
     const chosen = entries.filter(([, { between }]) => (between !== undefined) === areLinks);
     const added = chosen.map(([name, spec]) => declare(compilation, name, spec));
     // The name of a kind refers to all domains of that kind, unless a domain already has that name.
-    for (const [kind, ofKind] of positionsBy(domains, ({ level }) => level))
+    for (const [kind, ofKind] of groupIndicesBy(domains, ({ level }) => level))
       if (!names.has(kind, ["domain"])) names.add("domain", kind, ofKind);
     return added;
   };
@@ -104,7 +104,7 @@ function declare(compilation: Compilation, name: string, spec: DomainSpec): Decl
   const indices = members.map((member) => {
     domainSpecs.push(spec);
     const starts = mean(start) > 0 && { start };
-    const place = KINDS[level].isPlace && { isPlace: true as const };
+    const place = DOMAIN_KINDS[level].isPlace && { isPlace: true as const };
     const { slow } = effectOf(spec);
     const link = pairs && {
       between: pairs[Math.floor(member.index / (count ?? 1))],
@@ -128,7 +128,10 @@ function declare(compilation: Compilation, name: string, spec: DomainSpec): Decl
  */
 function checkEffects(compilation: Compilation, name: string, { kind, failures }: DomainSpec): void {
   const modes = Object.values(failures);
-  if (new Set(modes.map(({ effect = KINDS[kind].effect, slow }) => JSON.stringify([effect, slow]))).size > 1)
+  if (
+    new Set(modes.map(({ effect = DOMAIN_KINDS[kind].effect, slow }) => JSON.stringify([effect, slow])))
+      .size > 1
+  )
     compilation.report(
       ["domains", name, "failures"],
       "all failure modes of a domain must have the same effect; split it into two domains",
@@ -157,7 +160,7 @@ function addLocations(
   members.forEach((member, i) => {
     const isCounted = count !== undefined || per !== undefined;
     const canHold = (domain: number) => canDependOn(compilation, spec, domain, ["down"]);
-    const inside = placesOf(compilation, places, member, isCounted, canHold);
+    const inside = locationsOfMember(compilation, places, member, isCounted, canHold);
     const requirements = inside.map((domain) => locationRequirement(compilation, domain));
     addRequirements(compilation, name, indices[i], requirements);
   });
@@ -171,15 +174,15 @@ function addLocations(
  */
 function addNeeds(compilation: Compilation, { name, spec, hosts, indices }: DeclaredDomains): void {
   const { kind, needs = [], count = 1 } = spec;
-  if (KINDS[kind].isPlace) return;
+  if (DOMAIN_KINDS[kind].isPlace) return;
   const { effect } = effectOf(spec);
   indices.forEach((index, i) => {
     const host = hosts[Math.floor(i / count)];
     const inside =
       host === undefined
         ? compilation.domains[index].requirements.flatMap((required) => required.domains)
-        : placesOf(compilation, host.places, host.member, true);
-    const places = withEnclosing(compilation, inside);
+        : locationsOfMember(compilation, host.places, host.member, true);
+    const places = withAncestorDomains(compilation, inside);
     const effects: Effect[] = effect === "stall" ? ["down", "cut-off"] : ["down"];
     const direct = requirementsForNeeds(compilation, needs, places, [], (domain) =>
       canDependOn(compilation, spec, domain, effects),

@@ -2,7 +2,7 @@
 import type { Requirement } from "../../../model/domains.ts";
 import { enclosingSite, LINKED_SITES_MAX, linkedSites, siteOfDomain } from "../../../model/sites.ts";
 import type { KeyPath } from "../../paths.ts";
-import type { Name } from "../../schema/reference.ts";
+import type { NameAtPath } from "../../schema/reference.ts";
 import type { Compilation } from "../compilation.ts";
 
 export type SitePair = readonly [number, number];
@@ -12,7 +12,11 @@ export type SitePair = readonly [number, number];
  * the first name matches is paired with every location that the second matches. Otherwise, all matched
  * locations are paired with each other.
  */
-export function pairsBetween(compilation: Compilation, between: readonly Name[], path: KeyPath): SitePair[] {
+export function pairsBetween(
+  compilation: Compilation,
+  between: readonly NameAtPath[],
+  path: KeyPath,
+): SitePair[] {
   const { names, domains } = compilation;
   const arePlaces = (indices: readonly number[]): boolean =>
     indices.every((domain) => domains[domain].isPlace);

@@ -7,9 +7,9 @@ import { exponential, isExponential, mean } from "../../../kernel/distributions.
 import type { KeyPath } from "../../paths.ts";
 import type { CommonCauseModelSpec } from "../../schema/common-causes.ts";
 import { type Compilation, NEVER, type ProcessGroup } from "../compilation.ts";
-import { checkAllInDomain, domainMatcher, sharedKinds } from "../dependencies.ts";
+import { checkAllInDomain, domainMatcher, sharedDomainKinds } from "../dependencies.ts";
 import { ancestorsOf } from "../domains/domain-graph.ts";
-import { positionsBy } from "../positions-by.ts";
+import { groupIndicesBy } from "../positions-by.ts";
 
 type SharedGroup = ProcessGroup & { readonly hits: CommonCauseModelSpec };
 
@@ -225,11 +225,13 @@ function commonCauseGroups(
   const at = [...path, "among"];
   const first = placesOf.map(([place]) => place);
   const ambiguous = placesOf.filter((places) => places.length > 1).length;
-  checkAllInDomain(compilation, first, among, at, "members", () => sharedKinds(compilation, enclosing, true));
+  checkAllInDomain(compilation, first, among, at, "members", () =>
+    sharedDomainKinds(compilation, enclosing, true),
+  );
   if (ambiguous > 0)
     compilation.report(at, `${ambiguous} of ${placesOf.length} members are in more than one ${among}`);
   if (placesOf.some((places) => places.length !== 1)) return [];
-  return [...positionsBy(placesOf, ([place]) => place)].map(([place, members]) => ({
+  return [...groupIndicesBy(placesOf, ([place]) => place)].map(([place, members]) => ({
     processes: members.map((i) => processes[i]),
     called: (kind) => `${baseName} ${kind} in ${domains[place].name}`,
   }));

@@ -3,15 +3,15 @@
  * 5m}`.
  */
 import { mean } from "../../../kernel/distributions.ts";
-import type { Trigger } from "../../../model/common-causes.ts";
+import type { CascadeTrigger } from "../../../model/common-causes.ts";
 import type { KeyPath } from "../../paths.ts";
-import type { Name } from "../../schema/reference.ts";
+import type { NameAtPath } from "../../schema/reference.ts";
 import { type Compilation, NEVER } from "../compilation.ts";
 import { nearestDomains } from "../dependencies.ts";
-import { withEnclosing } from "../domains/domain-graph.ts";
+import { withAncestorDomains } from "../domains/domain-graph.ts";
 import { candidatesWithKeywords } from "../name-suggestions.ts";
 import type { NameMatch, PartKind } from "../names.ts";
-import { positionsBy } from "../positions-by.ts";
+import { groupIndicesBy } from "../positions-by.ts";
 import { failureOwnersLabel } from "./common-causes.ts";
 
 /**
@@ -40,7 +40,7 @@ export function addTriggers(compilation: Compilation): void {
         path,
         'a triggered failure cannot have both zero delay and zero repair time; specify a longer "repair" or "after"',
       );
-    const owner = found.kind as Trigger["owner"];
+    const owner = found.kind as CascadeTrigger["owner"];
     const subjectsOf = processes.map((process, i) =>
       owner === "domain"
         ? triggeringDomains(compilation, process, found.indices, path)
@@ -48,7 +48,7 @@ export function addTriggers(compilation: Compilation): void {
     );
     // Group the failure modes by the components that trigger them. Each group becomes one common cause, a
     // single event that can set off all of the group's failures.
-    const groups = [...positionsBy(subjectsOf, String).values()];
+    const groups = [...groupIndicesBy(subjectsOf, String).values()];
     for (const group of groups) {
       const subjects = subjectsOf[group[0]];
       const which =
@@ -70,7 +70,7 @@ export function addTriggers(compilation: Compilation): void {
  * Resolves the name under a failure mode's scenario key `when`. Domains and hosts take precedence over
  * instances.
  */
-function resolveTrigger(compilation: Compilation, when: Name): NameMatch | undefined {
+function resolveTrigger(compilation: Compilation, when: NameAtPath): NameMatch | undefined {
   const { names, scenario } = compilation;
   const isHardware = names.has(when.name, ["domain", "host"]);
   const kindsText = "domain, host, host group, instance, cluster or change";
@@ -115,7 +115,10 @@ function triggeringDomains(
   const { owner, subject } = compilation.processes[process];
   const itself = owner === "domain" ? [subject] : [];
   const requirements = owner === "host" ? compilation.hosts[subject].requirements : [];
-  const places = withEnclosing(compilation, [...itself, ...requirements.flatMap(({ domains }) => domains)]);
+  const places = withAncestorDomains(compilation, [
+    ...itself,
+    ...requirements.flatMap(({ domains }) => domains),
+  ]);
   const others = candidates.filter((domain) => !itself.includes(domain));
   const direct = others.filter((domain) => places.includes(domain));
   const near = direct.length > 0 ? direct : nearestDomains(compilation, others, places, path);

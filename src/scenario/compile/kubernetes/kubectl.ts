@@ -3,8 +3,8 @@ import { fixed } from "../../../kernel/distributions.ts";
 import type { ScriptedAction } from "../../../model/kubernetes.ts";
 import type { ScriptedEvent } from "../../../model/script.ts";
 import type { KeyPath } from "../../paths.ts";
-import type { Name } from "../../schema/reference.ts";
-import type { ScriptLine } from "../../schema/script.ts";
+import type { NameAtPath } from "../../schema/reference.ts";
+import type { ScriptEvent } from "../../schema/script.ts";
 import type { Compilation } from "../compilation.ts";
 import type { NameMatch, PartKind } from "../names.ts";
 
@@ -39,14 +39,14 @@ export const KUBECTL_KEYS = Object.keys(ACTIONS) as KubectlKey[];
  */
 export function compileKubectl(
   compilation: Compilation,
-  line: ScriptLine,
+  line: ScriptEvent,
   index: number,
   key: KubectlKey,
-  causeOf: (targets: readonly Name[]) => number,
+  causeOf: (targets: readonly NameAtPath[]) => number,
 ): ScriptedEvent | undefined {
   const path = ["script", index];
   const { kinds, words, options } = ACTIONS[key];
-  const targets = line[key] as readonly Name[];
+  const targets = line[key] as readonly NameAtPath[];
   for (const option of ["for", "mode", "effect", "force", "broken"] as const)
     if (line[option] !== undefined && !(options as readonly string[]).includes(option))
       compilation.report([...path, option], `"${option}" does not apply to "${key}"; remove it`, true);

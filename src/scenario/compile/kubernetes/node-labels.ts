@@ -1,10 +1,10 @@
 /** Resolves the topology keys of a Kubernetes cluster to node labels, failure domains or hypervisors. */
 import { NONE } from "../../../kernel/none.ts";
 import { NODE_TOPOLOGY, type Topology } from "../../../model/kubernetes.ts";
-import type { Places } from "../../schema/places.ts";
-import type { Name } from "../../schema/reference.ts";
+import type { LocationSpec } from "../../schema/places.ts";
+import type { NameAtPath } from "../../schema/reference.ts";
 import type { Compilation } from "../compilation.ts";
-import { domainMatcher, sharedKinds } from "../dependencies.ts";
+import { domainMatcher, sharedDomainKinds } from "../dependencies.ts";
 
 const HYPERVISOR = "hypervisor";
 
@@ -38,13 +38,13 @@ export class Topologies {
   }
 
   /** Returns the index of the topology `key`. Reports an error if it is unknown, or some node lacks it. */
-  require({ name: key, path }: Name): number {
+  require({ name: key, path }: NameAtPath): number {
     const compilation = this.#compilation;
     const ends = this.#ends(key);
     const unplaced = ends.filter((end) => end === undefined).length;
     if (unplaced === ends.length) {
       const physical = [...this.#sources(key).keys()].map((host) => compilation.domainsOfHost[host]);
-      const kinds = sharedKinds(compilation, physical);
+      const kinds = sharedDomainKinds(compilation, physical);
       const known = [NODE_TOPOLOGY, HYPERVISOR, ...this.#labels.keys(), ...kinds];
       compilation.reportUnknown(path, "node label or domain kind", key, known);
     } else if (unplaced > 0 && !this.#labels.has(key))
@@ -55,7 +55,7 @@ export class Topologies {
     return this.#indexOf(key);
   }
 
-  #addLabel(cluster: string, members: readonly number[], label: string, values: Places): void {
+  #addLabel(cluster: string, members: readonly number[], label: string, values: LocationSpec): void {
     const { hosts } = this.#compilation;
     const valueAt = this.#labels.get(label) ?? new Map<number, string>();
     this.#labels.set(label, valueAt);

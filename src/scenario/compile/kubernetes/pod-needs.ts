@@ -2,7 +2,7 @@
 
 import type { StartNeed, Workload } from "../../../model/kubernetes.ts";
 import type { KeyPath } from "../../paths.ts";
-import type { Name } from "../../schema/reference.ts";
+import type { NameAtPath } from "../../schema/reference.ts";
 import type { GroupSpec } from "../../schema/workloads.ts";
 import type { Compilation } from "../compilation.ts";
 import { groupsOf } from "../groups.ts";
@@ -55,7 +55,12 @@ function change({ groups }: Compilation, group: number, keys: Partial<Workload>)
   groups[group] = { ...groups[group], workload: { ...(groups[group].workload as Workload), ...keys } };
 }
 
-function needsOf(compilation: Compilation, group: number, name: Name, isForNewPods: boolean): StartNeed[] {
+function needsOf(
+  compilation: Compilation,
+  group: number,
+  name: NameAtPath,
+  isForNewPods: boolean,
+): StartNeed[] {
   const { names } = compilation;
   if (!names.has(name.name, ["service", "domain"]) && names.has(name.name, ["instance"]))
     return agentsOf(compilation, group, name).map((agent) => ({ ...agent, isForNewPods }));
@@ -67,7 +72,7 @@ function needsOf(compilation: Compilation, group: number, name: Name, isForNewPo
  * Returns a dependency on each pod of the DaemonSet `name`. Reports an error unless `name` is another
  * DaemonSet of the same cluster, with a pod on every node that the workload `group` may use.
  */
-function agentsOf(compilation: Compilation, group: number, name: Name): StartNeed[] {
+function agentsOf(compilation: Compilation, group: number, name: NameAtPath): StartNeed[] {
   const { names, groups, instances, clusters, hosts, limits } = compilation;
   const { cluster, workload } = groups[group];
   const pods = names.find(name, ["instance"], "DaemonSet")?.indices ?? [];

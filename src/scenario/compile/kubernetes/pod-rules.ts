@@ -1,15 +1,15 @@
 /** Compiles anti-affinity, topology spread and disruption budgets, each of which can span workloads. */
 import { NONE } from "../../../kernel/none.ts";
 import {
+  type CountOrShare,
   type DisruptionBudget,
-  type PodAmount,
   type PodConstraint,
-  resolvePodAmount,
+  resolveCountOrShare,
   type Workload,
   type WorkloadSet,
 } from "../../../model/kubernetes.ts";
 import { grouped } from "../../../text/format/grouped.ts";
-import type { Name } from "../../schema/reference.ts";
+import type { NameAtPath } from "../../schema/reference.ts";
 import type { PodRuleSpec, WorkloadSpec } from "../../schema/workloads.ts";
 import type { Compilation } from "../compilation.ts";
 import type { Topologies } from "./node-labels.ts";
@@ -128,7 +128,7 @@ export class PodRuleCompiler {
   }
 
   #scopeOf(
-    over: Name,
+    over: NameAtPath,
     { among, perRevision }: Partial<PodRuleSpec>,
   ): Pick<PodConstraint, "topology" | "among" | "isPerRevision"> {
     if (among && perRevision)
@@ -154,8 +154,8 @@ export class PodRuleCompiler {
     const budget = {
       minAvailable:
         minAvailable === undefined
-          ? Math.max(0, total - resolvePodAmount(maxUnavailable as PodAmount, total, "up"))
-          : resolvePodAmount(minAvailable, total, "up"),
+          ? Math.max(0, total - resolveCountOrShare(maxUnavailable as CountOrShare, total, "up"))
+          : resolveCountOrShare(minAvailable, total, "up"),
       alwaysEvictsUnready: unhealthyPodEvictionPolicy === "AlwaysAllow",
       ...(shared && { among: shared.among }),
     };
@@ -163,7 +163,7 @@ export class PodRuleCompiler {
     return budget;
   }
 
-  #selected(names: readonly Name[]): SelectedPods {
+  #selected(names: readonly NameAtPath[]): SelectedPods {
     const key = JSON.stringify(names.map(({ name }) => name).sort());
     const known = this.#selections.get(key);
     if (known !== undefined) return known;
@@ -188,7 +188,7 @@ export class PodRuleCompiler {
     return selected;
   }
 
-  #named({ name, path }: Name, kind: "host" | "instance"): readonly number[] {
+  #named({ name, path }: NameAtPath, kind: "host" | "instance"): readonly number[] {
     const { names, clusters } = this.#compilation;
     const full = name.includes("/") ? name : `${clusters[this.#cluster].name}/${name}`;
     return (

@@ -4,9 +4,9 @@ import type { Distribution } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import {
+  type CountOrShare,
   type KubernetesSettings,
-  type PodAmount,
-  resolvePodAmount,
+  resolveCountOrShare,
   type Workload,
 } from "../../../model/kubernetes.ts";
 import type { Model } from "../../../model/model.ts";
@@ -20,7 +20,7 @@ import { Topologies } from "./node-labels.ts";
 import { PodRuleCompiler } from "./pod-rules.ts";
 
 /** The default of both `maxSurge` and `maxUnavailable` in a Deployment. */
-const QUARTER: PodAmount = { share: 0.25 };
+const QUARTER: CountOrShare = { share: 0.25 };
 /**
  * The workload settings of static pods. They are updated one at a time, and no taint or preemption removes
  * them from their nodes.
@@ -141,7 +141,7 @@ function settingsOf({ platform, recovery }: ClusterSpec): KubernetesSettings {
   const { after, maxUnhealthy, nodeDrainTimeout, provisioning } = recovery.values;
   const healthCheck = {
     timeout: after as number,
-    maxUnhealthy: maxUnhealthy as PodAmount,
+    maxUnhealthy: maxUnhealthy as CountOrShare,
     drainTimeout: limitOf(nodeDrainTimeout),
     provisioning: provisioning as Distribution,
     skipsPlannedWork: recovery.values["skip-remediation"] as boolean,
@@ -170,13 +170,13 @@ function workloadOf(
       '"zonal" applies only to a volume on shared storage; remove it',
       true,
     );
-  const isZero = (amount: PodAmount): boolean => resolvePodAmount(amount, count, "up") === 0;
+  const isZero = (amount: CountOrShare): boolean => resolveCountOrShare(amount, count, "up") === 0;
   if (isZero(maxSurge) && isZero(maxUnavailable))
     compilation.report(
       [...path, "maxUnavailable"],
       '"maxSurge" and "maxUnavailable" cannot both be 0; raise one',
     );
-  const surge = resolvePodAmount(maxSurge, count, "up");
+  const surge = resolveCountOrShare(maxSurge, count, "up");
   return {
     kind: kind === "Deployment" ? kind : "StatefulSet",
     isOrdered: kind === "StatefulSet" && spec.podManagementPolicy !== "Parallel",
@@ -193,7 +193,7 @@ function workloadOf(
     recreates: spec.strategy === "Recreate",
     maxSurge: surge,
     // If both limits round to zero, Kubernetes allows one unavailable replica so that the update can proceed.
-    maxUnavailable: Math.max(resolvePodAmount(maxUnavailable, count, "down"), surge === 0 ? 1 : 0),
+    maxUnavailable: Math.max(resolveCountOrShare(maxUnavailable, count, "down"), surge === 0 ? 1 : 0),
     ...(kind === "DaemonSet" && { isDaemon: true, boundTo: "node", toleration: Infinity }),
   };
 }

@@ -94,7 +94,7 @@ function horizonProblem({ scenario }: Compilation, slo: BudgetObjective): string
  * RTOs and RPOs by whole replications. A script does not say how often its faults occur, so a mean over the
  * horizon would be arbitrary.
  */
-export function withScriptedWindows(model: Model): Model {
+export function withScriptOnlySlos(model: Model): Model {
   const isAffected = ({ window, windows, years }: BudgetObjective): boolean =>
     window !== undefined && windows === undefined && years === undefined;
   if (!isScriptOnly(model)) return model;

@@ -1,10 +1,10 @@
 /** Compiles the data of services: primaries with their standbys, failover and backups. */
-import { BACKUP, MANAGER_POLICIES } from "../../../catalog/failover.ts";
+import { BACKUP_DEFAULTS, FAILOVER_MANAGER_POLICIES } from "../../../catalog/failover.ts";
 import { fixed } from "../../../kernel/distributions.ts";
 import type { Failover, ServiceData } from "../../../model/service-data.ts";
 import type { Part, Term } from "../../../model/services.ts";
 import { ConfigNode, ReadContext } from "../../schema/config-node.ts";
-import type { Name } from "../../schema/reference.ts";
+import type { NameAtPath } from "../../schema/reference.ts";
 import { backup as backupType } from "../../schema/service-data.ts";
 import type { ServiceSpec } from "../../schema/services.ts";
 import { type Compilation, NEVER } from "../compilation.ts";
@@ -14,7 +14,9 @@ import type { PartKind } from "../names.ts";
 const MEMBERS_MAX = 100;
 
 /** The default backup settings for a service that specifies none. */
-const ASSUMED_BACKUP = new ConfigNode(new ReadContext(), ["backup"], undefined, BACKUP).read(backupType);
+const ASSUMED_BACKUP = new ConfigNode(new ReadContext(), ["backup"], undefined, BACKUP_DEFAULTS).read(
+  backupType,
+);
 
 /** The placeholder failover settings for a service without standbys, which never fails over. */
 const NO_FAILOVER: Failover = {
@@ -31,7 +33,11 @@ const NO_FAILOVER: Failover = {
 };
 
 /** Looks up the components that `name` refers to within one service's definition. */
-export type ComponentLookup = (name: Name, kinds: readonly PartKind[], kindsText: string) => readonly Part[];
+export type ComponentLookup = (
+  name: NameAtPath,
+  kinds: readonly PartKind[],
+  kindsText: string,
+) => readonly Part[];
 
 /** Returns the primary of the service `key`, followed by its standbys. */
 export function primaryAndStandbysOf(
@@ -51,7 +57,7 @@ export function primaryAndStandbysOf(
     compilation.report(path, `a primary can have at most ${MEMBERS_MAX - 1} standbys; name fewer components`);
   else if (
     members.length === 1 &&
-    !MANAGER_POLICIES[failover?.manager ?? "generic"].needsStore &&
+    !FAILOVER_MANAGER_POLICIES[failover?.manager ?? "generic"].needsStore &&
     groups.every((parts) => parts.length > 0)
   )
     compilation.report(
@@ -65,7 +71,7 @@ export function primaryAndStandbysOf(
  * Returns the data of the service with the index `service`, or undefined if it has none: no primary, no
  * backup, and no instance on a datastore with asynchronous replication.
  */
-export function compileData(
+export function compileServiceData(
   compilation: Compilation,
   service: number,
   spec: ServiceSpec,
@@ -116,7 +122,7 @@ function failoverOf(
     names.flatMap((name) => partsNamed(name, ["service", "quorum"], "service or quorum")),
   );
   return {
-    ...MANAGER_POLICIES[failover.manager ?? "generic"],
+    ...FAILOVER_MANAGER_POLICIES[failover.manager ?? "generic"],
     ...ofManager,
     takes,
     isAutomatic: by.name === "automatic",
@@ -137,7 +143,7 @@ function failoverOf(
  * failover manager uses their cluster's API. An API that itself depends on the database is not added, because
  * it could not hold the database's lock. `dependsOn` tests whether one service needs another.
  */
-export function withManagerNeeds(
+export function withFailoverApiDependency(
   { clusters, groups, instances }: Compilation,
   data: ServiceData,
   dependsOn: (service: number, other: number) => boolean,

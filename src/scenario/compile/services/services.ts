@@ -10,12 +10,17 @@ import { addProcesses } from "../failures/processes.ts";
 import { expandedServiceNames } from "../groups.ts";
 import { checkDepth } from "../limits.ts";
 import type { Names, PartKind } from "../names.ts";
-import { positionsBy } from "../positions-by.ts";
+import { groupIndicesBy } from "../positions-by.ts";
 import { reachableFrom } from "../reach.ts";
 import { withAssumedCalls } from "./applications.ts";
 import { callsOf, isAllOfServicesTerm, withCalls } from "./calls.ts";
 import { compileObjectives } from "./objectives.ts";
-import { type ComponentLookup, compileData, primaryAndStandbysOf, withManagerNeeds } from "./service-data.ts";
+import {
+  type ComponentLookup,
+  compileServiceData,
+  primaryAndStandbysOf,
+  withFailoverApiDependency,
+} from "./service-data.ts";
 
 /** One of the services that a scenario entry creates. An entry with a `count` creates several. */
 interface ExpandedService {
@@ -52,7 +57,7 @@ export function addServices(compilation: Compilation): void {
   const { names } = compilation;
   const expanded = expandServices(compilation);
   for (const [i, { name }] of expanded.entries()) names.add("service", name, [i]);
-  for (const [key, indices] of positionsBy(expanded, (service) => service.key))
+  for (const [key, indices] of groupIndicesBy(expanded, (service) => service.key))
     names.add("service", key, indices);
   const declaredQuorums = expanded.flatMap((service) =>
     Object.entries(service.spec.quorum ?? {}).map(([called, spec]) => ({ service, called, spec })),
@@ -88,7 +93,7 @@ export function addServices(compilation: Compilation): void {
   const dependsOn = (service: number, other: number): boolean =>
     [...reachableFrom([service], next)].includes(other);
   for (const [i, data] of compilation.data.entries())
-    compilation.data[i] = withManagerNeeds(compilation, data, dependsOn);
+    compilation.data[i] = withFailoverApiDependency(compilation, data, dependsOn);
   compilation.quorums.push(...quorums);
   const hasData = (service: number): boolean =>
     withData.size > 0 &&
@@ -174,7 +179,7 @@ function compileService(
     ...(members.length > 0 ? [{ need: 1, parts: members }] : []),
     ...mergeServiceTerms(needs.flatMap((reference) => termOf(names, current, reference))),
   ];
-  const data = compileData(compilation, index, current.spec, { members, terms }, partsNamed);
+  const data = compileServiceData(compilation, index, current.spec, { members, terms }, partsNamed);
   if (data !== undefined) compilation.data.push(data);
   const calls = callsOf(compilation, current.key, current.spec);
   if (

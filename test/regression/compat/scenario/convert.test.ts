@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { converterFunctionsFor } from "../../../../src/cli/input/language.ts";
 import { convert } from "../../../../src/compat/scenario/convert.ts";
-import { compile, parseRaw, parseScenario } from "../../../../src/scenario/index.ts";
+import { compile, parseScenario, parseYamlMap } from "../../../../src/scenario/index.ts";
 
 const OLD = `# Two racks.
 name: shop
@@ -45,7 +45,7 @@ const converted = convertedOf(OLD);
 function convertedOf(text: string): string {
   return convert(
     text,
-    parseRaw(text, "shop.yaml").data,
+    parseYamlMap(text, "shop.yaml").data,
     converterFunctionsFor("test/regression/compat/scenario/fixtures/shop.yaml"),
   );
 }

@@ -5,7 +5,7 @@ import { stringify } from "yaml";
 import { converterFunctionsFor } from "../../../../src/cli/input/language.ts";
 import { convert } from "../../../../src/compat/scenario/convert.ts";
 import type { Model } from "../../../../src/model/model.ts";
-import { compile, parseRaw, parseScenario } from "../../../../src/scenario/index.ts";
+import { compile, parseScenario, parseYamlMap } from "../../../../src/scenario/index.ts";
 import { applyOverrides } from "../../../../src/scenario/load/overrides.ts";
 import { type Case, labelOf } from "./cases.ts";
 import { type Fields, fieldsOf } from "./fields.ts";
@@ -82,7 +82,7 @@ function converted(changes: Record<string, unknown>): { lost: string[]; fields: 
   const key = JSON.stringify(changes);
   const cached = conversionCache.get(key);
   if (cached !== undefined) return cached;
-  const data = applyOverrides(parseRaw(TEXT, FILE).data, changes);
+  const data = applyOverrides(parseYamlMap(TEXT, FILE).data, changes);
   const text = convert(stringify(data), data, { ...converterFunctionsFor(FILE), meaningOf: () => undefined });
   const lost = /^# Not carried over: (.*)/.exec(text)?.[1].split(", ") ?? [];
   const fields = text.includes("# Needs editing") ? {} : fieldsOf(compile(parseScenario(text, FILE)));

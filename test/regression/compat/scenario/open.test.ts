@@ -10,7 +10,7 @@ import { quantityOf } from "../../../../src/analysis/sweep/parameter.ts";
 import { baselineValuesOf, checkPaths } from "../../../../src/analysis/sweep/points.ts";
 import { loadScenario } from "../../../../src/index.ts";
 import { compile, parseScenario, parseVariants, ScenarioError } from "../../../../src/scenario/index.ts";
-import { warningsOn } from "../../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../../src/warnings/warnings.ts";
 import { simulate } from "../../../support/simulate.ts";
 import { FILE, TEXT } from "./expected.ts";
 
@@ -162,7 +162,7 @@ test("operator errors are rejected together with scripted maintenance, where the
 test("a longer demand step runs with a warning at its line", () => {
   const text = `${TEXT}demandStep: 6h\n`;
   const resolved = open({}, text);
-  const warnings = warningsOn(resolved, compile(resolved));
+  const warnings = scenarioWarnings(resolved, compile(resolved));
   expect(warnings.filter(({ path }) => path === "demandStep")).toMatchObject([
     { line: lineOf(text, "demandStep"), path: "demandStep" },
   ]);
@@ -171,7 +171,7 @@ test("a longer demand step runs with a warning at its line", () => {
 test("a warning points at the line of the rule in the old file", () => {
   const tenant = { count: 2, cluster: "prod", etcd: {}, api: {} };
   const resolved = open({ "clusters.prod.hosts.count": 3, hostedControlPlanes: { tenant } });
-  expect(warningsOn(resolved, compile(resolved))).toContainEqual(
+  expect(scenarioWarnings(resolved, compile(resolved))).toContainEqual(
     expect.objectContaining({ path: "clusters.prod.rules.apart", line: lineOf(TEXT, "apart:") }),
   );
 });

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { converterFunctionsFor } from "../../../../src/cli/input/language.ts";
 import { convert } from "../../../../src/compat/scenario/convert.ts";
-import { compile, parseRaw, parseScenario } from "../../../../src/scenario/index.ts";
+import { compile, parseScenario, parseYamlMap } from "../../../../src/scenario/index.ts";
 
 const FILE = "shop.yaml";
 
@@ -170,7 +170,7 @@ const VARIANTS: Record<string, Variant> = {
 const language = converterFunctionsFor(FILE);
 
 function convertedOf(text: string, targetLanguage = language): string {
-  return convert(text, parseRaw(text, FILE).data, targetLanguage);
+  return convert(text, parseYamlMap(text, FILE).data, targetLanguage);
 }
 
 const withVariants = (variants: string) => `${OLD}variants:\n${variants}`;

@@ -5,7 +5,7 @@ import { basename } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { candidateChangesTo } from "../../../../src/analysis/advise/candidates.ts";
-import { powerShellWord } from "../../../../src/analysis/advise/catalog/commands/powercli.ts";
+import { quoteForPowerShell } from "../../../../src/analysis/advise/catalog/commands/powercli.ts";
 import { CATALOG } from "../../../../src/analysis/advise/catalog/index.ts";
 import { SiteDesign } from "../../../../src/analysis/advise/design.ts";
 import { singlePointsRemovedBy } from "../../../../src/analysis/advise/single-points.ts";
@@ -341,7 +341,7 @@ describe("names with special characters", () => {
   });
 
   test("stay inside the strings of PowerShell", () => {
-    expect(powerShellWord("a'b’c$d")).toBe("'a''b’’c$d'");
+    expect(quoteForPowerShell("a'b’c$d")).toBe("'a''b’’c$d'");
     expect(withName("powershell").length).toBeGreaterThan(3);
     const outsideStrings = (text: string) => text.replace(/['‘’‚‛](?:[^'‘’‚‛]|['‘’‚‛]{2})*['‘’‚‛]/g, "");
     for (const { text } of withName("powershell")) expect(outsideStrings(text)).not.toMatch(/touch|['’`]/);

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { candidateChangesTo } from "../../../../src/analysis/advise/candidates.ts";
 import { podReplicas } from "../../../../src/analysis/advise/catalog/kubernetes/pod-replicas.ts";
 import { SiteDesign } from "../../../../src/analysis/advise/design.ts";
-import { stoppedWork } from "../../../../src/analysis/advise/stopped-work.ts";
+import { findBlockedOperations } from "../../../../src/analysis/advise/stopped-work.ts";
 import { advise, parseScenario as load } from "../../../../src/index.ts";
 import { parseScenario } from "../../../../src/scenario/index.ts";
 import { ciTest } from "../../../support/cases.ts";
@@ -51,7 +51,9 @@ test.each([
   ["a hard rule with a spare host", vms(4), { apart: "host" }, /^$/],
 ])("%s is judged correctly", (_, text, change, reason) => {
   const patch = Object.entries(change).map(([key, value]) => [`clusters.c.instances.web.${key}`, value]);
-  expect(stoppedWork(designOf(text).with(Object.fromEntries(patch))!)[0]?.reason ?? "").toMatch(reason);
+  expect(findBlockedOperations(designOf(text).with(Object.fromEntries(patch))!)[0]?.reason ?? "").toMatch(
+    reason,
+  );
 });
 
 test("a change to many workloads leaves out the one whose replica does not fit", () => {

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { mapLogToModel } from "../../../../src/analysis/backtest/observation.ts";
 import { readLog } from "../../../../src/scenario/logs/read.ts";
 import { recordedOutages } from "../../../../src/scenario/logs/statistics.ts";
-import { WITHIN_RANGE } from "../../../../src/scenario/uncertainty/range.ts";
+import { RANGE_PROBABILITY } from "../../../../src/scenario/uncertainty/range.ts";
 import { poissonRateInterval } from "../../../../src/statistics/rate.ts";
 import { HOUR } from "../../../../src/text/units.ts";
 import { MARCH, range } from "../../scenario/logs/prometheus.ts";
@@ -15,7 +15,7 @@ const text = range({ "esx-01": "11100.....0111011111", "esx-02": "11111.....11..
 test("the exposure is the number of up samples times the step", () => {
   const { subjects, figure, notes } = runBacktest(model, text, { histories: 20 });
   expect([figure("hosts", "count").had, figure("hosts", "total").had]).toEqual([2, 3 * HOUR]);
-  expect(subjects[0].mtbf.lower * poissonRateInterval(2, 1, WITHIN_RANGE).upper).toBeCloseTo(24 * HOUR);
+  expect(subjects[0].mtbf.lower * poissonRateInterval(2, 1, RANGE_PROBABILITY).upper).toBeCloseTo(24 * HOUR);
   expect(notes.join()).toMatch(/No series has samples for 5 h/);
 });
 

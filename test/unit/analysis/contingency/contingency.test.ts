@@ -7,7 +7,7 @@ import { ContingencyRecord } from "../../../../src/analysis/contingency/record.t
 import { failureCombinations } from "../../../../src/analysis/contingency/sets.ts";
 import { contingencyModel } from "../../../../src/model/injection/contingency.ts";
 import type { Model } from "../../../../src/model/model.ts";
-import { cutSetText, recoveryTimeText } from "../../../../src/report/views/contingency.ts";
+import { cutSetText, typicalDowntimeText } from "../../../../src/report/views/contingency.ts";
 import { type ContingencySetup, ContingencySimulator } from "../../../../workers/contingency-task.ts";
 import { type Fragment, modelOf, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";
 import { type Analysis, analyse, setsIn } from "../analyse.ts";
@@ -53,7 +53,7 @@ describe("quorum members that are restarted elsewhere", () => {
     expect(leader.sets[0].seconds).toBeLessThan(ELECTION);
     expect(others.sets[0].seconds).toBeGreaterThan(RESTART);
     expect(others.sets[0].seconds).toBeLessThan(RESTART + ELECTION);
-    expect(recoveryTimeText(others)).toMatch(/^1 min (2[89]|3\d) s$/);
+    expect(typicalDowntimeText(others)).toMatch(/^1 min (2[89]|3\d) s$/);
   });
 
   it("cause a sustained outage when there is no free capacity", () => {

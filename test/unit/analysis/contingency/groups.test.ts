@@ -1,6 +1,6 @@
 /** Checks component sets and their compact grouping against direct enumeration. */
 import { describe, expect, it } from "vitest";
-import { groupSets } from "../../../../src/analysis/contingency/groups.ts";
+import { groupFailureSets } from "../../../../src/analysis/contingency/groups.ts";
 import {
   countSets,
   failureCombinations,
@@ -83,7 +83,7 @@ describe("groups of sets", () => {
         return (round % 2 === 0 && next() < 0.1) !== (chosen.get(kind) === true);
       });
       const family = (part: number) => (part < 4 ? "one" : "other");
-      const groups = groupSets(
+      const groups = groupFailureSets(
         sets.map((parts) => ({ parts })),
         family,
         8,

@@ -1,10 +1,13 @@
 /** A contingency analysis of a site whose placement is drawn. */
 import { expect, test } from "vitest";
 import { equivalenceClasses } from "../../../../src/analysis/contingency/equivalent-hosts.ts";
-import { PooledFailureSets, placementsBySize } from "../../../../src/analysis/contingency/placements.ts";
+import {
+  PooledFailureSets,
+  placementCountsBySetSize,
+} from "../../../../src/analysis/contingency/placements.ts";
 import { failureCombinations } from "../../../../src/analysis/contingency/sets.ts";
 import { contingencyModel } from "../../../../src/model/injection/contingency.ts";
-import { ContingencySimulator, LOST } from "../../../../workers/contingency-task.ts";
+import { ContingencySimulator, OUTCOME_LOST } from "../../../../workers/contingency-task.ts";
 import { modelOf, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";
 
 const TIMES = { at: 3600, apart: 0, duration: 3600 };
@@ -25,13 +28,13 @@ test("every pair of six equal hosts loses a quorum of three in 3 of 15 placement
     new ContingencySimulator({ model, seed: "test", ...TIMES }).run({ size: 2, sets, placements: 3 }),
   );
   const [{ effects, shares }] = pooled.batches();
-  expect([...effects]).toEqual(Array(15).fill(LOST));
+  expect([...effects]).toEqual(Array(15).fill(OUTCOME_LOST));
   for (const share of shares) expect(share).toBeCloseTo(3 / 15, 9);
 });
 
 test("a fixed placement is tested once, and the hosts that it names are not equivalent to any other", () => {
   const fixed = site({ in: { "host-01": 1, "host-02": 1, "host-03": 1 } });
-  expect(placementsBySize(fixed, 6, 2, false)).toBeUndefined();
+  expect(placementCountsBySetSize(fixed, 6, 2, false)).toBeUndefined();
   expect(equivalenceClasses(contingencyModel(fixed, ["hosts"], TIMES, 2).model)).toEqual([0, 1, 2, 3, 3, 3]);
 });
 

@@ -1,7 +1,10 @@
 /** The disaster-recovery table of small scenarios whose recovery times follow from their settings. */
 import picocolors from "picocolors";
 import { describe, expect, test } from "vitest";
-import { type Recovery, summarizeRecoveries } from "../../../../src/analysis/contingency/recoveries.ts";
+import {
+  type DisasterRecoveryRow,
+  summarizeRecoveries,
+} from "../../../../src/analysis/contingency/recoveries.ts";
 import { contingencyModel } from "../../../../src/model/injection/contingency.ts";
 import { disastersOf } from "../../../../src/model/injection/disasters.ts";
 import type { Model } from "../../../../src/model/model.ts";
@@ -25,7 +28,7 @@ function tableOf(model: Model, replications = 1, times: Partial<RecoverySetup> =
   const simulator = new RecoverySimulator(setup);
   const results = Array.from({ length: replications }, (_, replication) => simulator.run(replication));
   const table = summarizeRecoveries(setup, results);
-  const row = (loss: string, each = "down", service = "app"): Recovery => {
+  const row = (loss: string, each = "down", service = "app"): DisasterRecoveryRow => {
     const found = table.rows.find((r) => r.loss === loss && r.case === each && r.service === service);
     if (found === undefined) throw new Error(`no row for ${loss}, ${each}, ${service}`);
     return found;

@@ -2,10 +2,14 @@ import { describe, expect, test } from "vitest";
 import {
   chooseRecommendedFit,
   distributionOf,
-  FAILURES_TO_COMPARE,
   fitAndRecommend,
+  MIN_FAILURES_TO_COMPARE_FITS,
 } from "../../../../src/analysis/fit/analysis.ts";
-import { durationText, fragmentLines, scenarioDistribution } from "../../../../src/analysis/fit/fragment.ts";
+import {
+  durationText,
+  failureModeYamlLines,
+  scenarioDistribution,
+} from "../../../../src/analysis/fit/fragment.ts";
 import type { ObservedTimes } from "../../../../src/analysis/fit/observed.ts";
 import {
   type Distribution,
@@ -91,15 +95,15 @@ describe("the scenario snippet", () => {
     const lifetimes = fitAndRecommend(drawn(weibull(0.7, 2000 * HOUR), 100), OPTIONS);
     const none = fitAndRecommend(observed([], [HOUR], "repair"), OPTIONS);
     const same = fitAndRecommend(observed([5 * HOUR, 5 * HOUR], [], "repair"), OPTIONS);
-    expect(fragmentLines([lifetimes, none])).toEqual([
+    expect(failureModeYamlLines([lifetimes, none])).toEqual([
       expect.stringMatching(
         /^lifetime: \{(weibull|gamma): \{shape: [\d.]+, mean: \{unknown: [\d.]+d\.\.[\d.]+d\}\}\}$/,
       ),
       "renewed: repair",
       expect.stringMatching(/^# repair: no complete observations/),
     ]);
-    expect(fragmentLines([same])).toEqual(["repair: 5h"]);
-    expect(failureOf(fragmentLines([lifetimes, same])).repair.a).toBe(5 * HOUR);
+    expect(failureModeYamlLines([same])).toEqual(["repair: 5h"]);
+    expect(failureOf(failureModeYamlLines([lifetimes, same])).repair.a).toBe(5 * HOUR);
   });
 
   test.each([
@@ -169,13 +173,15 @@ describe("the verdict", () => {
     const slow = drawn(lognormal(100 * HOUR, 0.3), 100).ended;
     const analysis = fitAndRecommend(observed([...quick, ...slow]), OPTIONS);
     expect(analysis.verdict.kind).toBe("none-fits");
-    expect(fragmentLines([analysis])[0]).toMatch(/^# Poor fit/);
+    expect(failureModeYamlLines([analysis])[0]).toMatch(/^# Poor fit/);
   });
 
   test("falls back to the exponential when there are too few failures to rank families", () => {
     const analysis = fitAndRecommend(observed([1, 2, 3, 5, 8, 13, 21, 34, 55].map((h) => h * HOUR)), OPTIONS);
     expect(analysis.verdict).toMatchObject({ kind: "too-few", take: { family: { name: "exponential" } } });
-    expect(verdictText(analysis)).toContain(`at least ${FAILURES_TO_COMPARE} failures, but the data have 9`);
+    expect(verdictText(analysis)).toContain(
+      `at least ${MIN_FAILURES_TO_COMPARE_FITS} failures, but the data have 9`,
+    );
   });
 
   test("gives a one-sided bound on the mean, total time / 3.0, when all observations are censored", () => {
@@ -194,7 +200,7 @@ describe("the verdict", () => {
     // A longer censored observation makes a fit possible even if all complete durations are equal.
     expect(fitAndRecommend(observed([HOUR, HOUR, HOUR], [2 * HOUR]), OPTIONS).fits.length).toBe(4);
     expect(fitAndRecommend(observed([0, 0]), OPTIONS).verdict).toEqual({ kind: "all-equal", value: 0 });
-    expect(fragmentLines([fitAndRecommend(observed([0, 0]), OPTIONS)])[0]).toMatch(/^#/);
+    expect(failureModeYamlLines([fitAndRecommend(observed([0, 0]), OPTIONS)])[0]).toMatch(/^#/);
   });
 
   test("replaces a duration of 0 with half the shortest other duration, and adds a note", () => {
@@ -231,7 +237,7 @@ describe("a fit to five years of data", () => {
       words: { ended: ["failure", "failures"], censored: "still running" },
     };
     const analysis = fitAndRecommend(observed, { confidence: 0.95, seed: "1", simulations: 19 });
-    return { analysis, lines: fragmentLines([analysis]).filter((line) => !line.startsWith("#")) };
+    return { analysis, lines: failureModeYamlLines([analysis]).filter((line) => !line.startsWith("#")) };
   };
 
   test("proposes an exponential when a decreasing hazard extrapolates to a mean of thousands of years", () => {

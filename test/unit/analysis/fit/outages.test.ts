@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import type { FitInput } from "../../../../src/analysis/fit/observed.ts";
-import { type Fleet, readOutages } from "../../../../src/analysis/fit/outages.ts";
+import { type Fleet, fitInputFromOutageLog } from "../../../../src/analysis/fit/outages.ts";
 import { StateArrays } from "../../../../src/kernel/arrays.ts";
 import { lognormal, sample, weibull } from "../../../../src/kernel/distributions.ts";
 import { Streams } from "../../../../src/kernel/streams.ts";
 import { readLog } from "../../../../src/scenario/logs/read.ts";
-import { FAMILIES, fitFamily } from "../../../../src/statistics/fit/fit.ts";
+import { DISTRIBUTION_FAMILIES, fitFamily } from "../../../../src/statistics/fit/fit.ts";
 import { parseIsoTime } from "../../../../src/text/iso-time.ts";
 import { range } from "../../scenario/logs/prometheus.ts";
 import { lifetimesOf } from "../../statistics/fit/data.ts";
@@ -17,7 +17,7 @@ function read(
   fleet: Omit<Fleet, "from" | "until"> & { from?: string; until?: string } = {},
 ): FitInput {
   const [from, until] = [fleet.from, fleet.until].map((time) => parseIsoTime(time ?? "")?.seconds);
-  return readOutages(readLog(text, { namedBy: "command" }), { ...fleet, from, until });
+  return fitInputFromOutageLog(readLog(text, { namedBy: "command" }), { ...fleet, from, until });
 }
 
 function hours(reading: FitInput, key: "lifetime" | "repair") {
@@ -168,10 +168,10 @@ describe("95 % intervals fitted to 200 logs drawn from known distributions", () 
       const { lifetime, repairs } = samplesOf(read(log(i).text, window));
       const covers = (value: number, limits: { lower: number; upper: number } | undefined) =>
         limits !== undefined && limits.lower <= value && value <= limits.upper ? 1 : 0;
-      const weibullFit = fitFamily(FAMILIES[1], lifetime, 0.95);
+      const weibullFit = fitFamily(DISTRIBUTION_FAMILIES[1], lifetime, 0.95);
       shape += covers(0.7, weibullFit?.spread);
       scale += covers(90 * DAY, weibullFit?.location);
-      sigma += covers(1.2, fitFamily(FAMILIES[2], repairs, 0.95)?.spread);
+      sigma += covers(1.2, fitFamily(DISTRIBUTION_FAMILIES[2], repairs, 0.95)?.spread);
     }
     const band = 4 * Math.sqrt((0.95 * 0.05) / LOGS);
     expect(Math.abs(shape / LOGS - 0.95)).toBeLessThan(band);

@@ -7,9 +7,9 @@ import { expect, test } from "vitest";
 import {
   faultsDivergeAt,
   type InjectedFault,
-  instantAfter,
-  scriptOf,
+  scriptEntriesOf,
   scriptSecondsFromMilliseconds,
+  untiedActionTimeAfter,
   withFault,
 } from "../../../../src/analysis/interactive/injected-faults.ts";
 import { Recorder } from "../../../../src/analysis/interactive/recorder.ts";
@@ -68,13 +68,16 @@ function play(model: Model, requests: FaultRequests) {
       kind === "hosts" &&
       model.clusters[model.hosts[which % model.hosts.length].cluster].instances.length > 0;
     const verb = how === "maintain" && canBeDrained ? "maintain" : "fail";
-    const [before, fault] = [faults, { verb, part, lasts, at: instantAfter(second, faults) } as const];
+    const [before, fault] = [
+      faults,
+      { verb, part, lasts, at: untiedActionTimeAfter(second, faults) } as const,
+    ];
     change([...before, { verb: "fail", part: model.hosts[0].name, at: fault.at + 5000 }]);
     change([...before, fault]);
     if (how === "mend")
       change([
         ...before,
-        { ...fault, repairedAfter: instantAfter(second + (lasts ?? 1e7) / 2000, faults) - fault.at },
+        { ...fault, repairedAfter: untiedActionTimeAfter(second + (lasts ?? 1e7) / 2000, faults) - fault.at },
       ]);
   }
   change(faults);
@@ -88,7 +91,7 @@ function play(model: Model, requests: FaultRequests) {
 function expectAsScripted(modelWith: (script: unknown[]) => Model, requests: FaultRequests): number {
   const model = modelWith([]);
   const { faults, tape, story } = play(model, requests);
-  const scripted = modelWith(scriptOf(faults, model.horizon));
+  const scripted = modelWith(scriptEntriesOf(faults, model.horizon));
   const watched = story.outages
     .filter(({ from, to }) => Math.min(to, model.horizon) > from)
     .map(({ part, from, to }) => `${part} ${from} ${Math.min(to, model.horizon) - from}`);

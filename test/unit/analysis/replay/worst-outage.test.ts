@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { dictionaries } from "../../../../src/metrics/accumulators/row-validation.ts";
+import { nameDictionariesOf } from "../../../../src/metrics/accumulators/row-validation.ts";
 import { worstOutage } from "../../../../src/runner/replay/worst-outage.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { writeManifestAndChecksums } from "../../../../src/storage/folder/checksums.ts";
@@ -38,7 +38,7 @@ function runWith(outages: readonly (readonly [number, number])[]) {
       log.columns.weight[row] = weight;
     }
   }
-  const writer = new TableWriter(join(inFolder(), OUTAGES.file), OUTAGES, dictionaries(MODEL), {});
+  const writer = new TableWriter(join(inFolder(), OUTAGES.file), OUTAGES, nameDictionariesOf(MODEL), {});
   writer.append(log.take());
   writer.close();
   writeManifestAndChecksums(inFolder(), {});

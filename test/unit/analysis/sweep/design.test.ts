@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import {
-  createDesign,
+  createDesignMatrix,
   overridesOfPoint,
   pointText,
   type SweepPlan,
@@ -9,12 +9,16 @@ import {
 import {
   type Parameter,
   type ParameterRange,
+  type ParameterValue,
   quantityOf,
-  type Value,
 } from "../../../../src/analysis/sweep/parameter.ts";
 import { sweepRandom } from "../../../../src/analysis/sweep/random.ts";
 
-const value = (raw: string | number): Value => ({ text: String(raw), raw: [raw], quantity: quantityOf(raw) });
+const value = (raw: string | number): ParameterValue => ({
+  text: String(raw),
+  raw: [raw],
+  quantity: quantityOf(raw),
+});
 const list = (name: string, ...values: (string | number)[]): Parameter => ({
   name,
   paths: [name],
@@ -26,8 +30,8 @@ const range = (name: string, more: Partial<ParameterRange>): Parameter => ({
   values: { low: 0, high: 1, unit: "", isWhole: false, isLogarithmic: false, ...more },
 });
 const design = (plan: SweepPlan, ...parameters: Parameter[]) =>
-  createDesign(plan, parameters, sweepRandom("1", "design"));
-const numbersOf = (points: readonly (readonly (Value | undefined)[])[], parameter = 0) =>
+  createDesignMatrix(plan, parameters, sweepRandom("1", "design"));
+const numbersOf = (points: readonly (readonly (ParameterValue | undefined)[])[], parameter = 0) =>
   points.map((point) => point[parameter]?.quantity?.value);
 
 describe("a grid", () => {
@@ -45,7 +49,7 @@ describe("a grid", () => {
 
 test("a one-at-a-time plan simulates the baseline, then each listed value and both ends of a range", () => {
   const parameters = [list("a", 1, 2), range("b", { low: 5, high: 9, unit: "h" })];
-  const { points } = createDesign({ kind: "one-at-a-time" }, parameters, Math.random);
+  const { points } = createDesignMatrix({ kind: "one-at-a-time" }, parameters, Math.random);
   expect(points.map((point) => pointText(parameters, point))).toEqual([
     "baseline",
     "a=1",
@@ -57,14 +61,14 @@ test("a one-at-a-time plan simulates the baseline, then each listed value and bo
 });
 
 test("paths that are set together each get their listed value, or share the value of a range", () => {
-  const option: Value = { text: "4h+25 kUSD/y", raw: ["4h", "25 kUSD/y"] };
+  const option: ParameterValue = { text: "4h+25 kUSD/y", raw: ["4h", "25 kUSD/y"] };
   const paths = ["mttr", "amount"];
   expect(overridesOfPoint([{ name: "mttr", paths, values: [option] }], [option])).toEqual({
     mttr: "4h",
     amount: "25 kUSD/y",
   });
   const both = { ...range("n", { low: 3, high: 3.5 }), paths };
-  const { points } = createDesign({ kind: "one-at-a-time" }, [both], Math.random);
+  const { points } = createDesignMatrix({ kind: "one-at-a-time" }, [both], Math.random);
   expect(overridesOfPoint([both], points[2])).toEqual({ mttr: 3.5, amount: 3.5 });
 });
 
@@ -100,7 +104,7 @@ describe("a Latin hypercube", () => {
 
   test("is determined by the seed", () => {
     const points = (seed: string) =>
-      createDesign({ kind: "latin", size: 5 }, [range("a", {})], sweepRandom(seed, "design")).points;
+      createDesignMatrix({ kind: "latin", size: 5 }, [range("a", {})], sweepRandom(seed, "design")).points;
     expect(points("1")).toEqual(points("1"));
     expect(points("2")).not.toEqual(points("1"));
   });

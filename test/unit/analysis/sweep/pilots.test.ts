@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { pilotedPoints, SweepPilots } from "../../../../src/analysis/sweep/pilots.ts";
-import { firstPlan, scalePlan } from "../../../../src/engine/rare-events/branch-plan.ts";
+import { initialBranchPlan, scalePlan } from "../../../../src/engine/rare-events/branch-plan.ts";
 import { sourceClasses } from "../../../../src/engine/rare-events/source-classes.ts";
 import { modelFor } from "../../../support/simulate.ts";
 
@@ -37,7 +37,7 @@ services: {api: {needs: 2 of ${needs}}}
   );
 
 const model = siteWith(", instances: {vm: {count: 3}}", "vm");
-const plan = firstPlan(sourceClasses(model), model);
+const plan = initialBranchPlan(sourceClasses(model), model);
 const effect = {
   service: "api",
   measure: "downtime",

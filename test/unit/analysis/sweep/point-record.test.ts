@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { PointRecord, REPLICATION_GROUPS } from "../../../../src/analysis/sweep/point-record.ts";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import { runTask } from "../../../../workers/task.ts";
 import { STUB_MODEL, StubSimulator, YEAR } from "../../../support/simulator.ts";
 import { uniforms } from "../../statistics/random.ts";
@@ -49,7 +49,7 @@ test.each([true, false])(
     ];
     const record = new RunAccumulator({ ...MODEL, services, causes: [], ...STUB_MODEL, instances: 0 });
     record.add(simulator.take());
-    const [first, second] = estimate(record, 0.95).services;
+    const [first, second] = estimateRun(record, 0.95).services;
     const point = resultOf(withRareOutages, [64, 36]);
     expect(point).toMatchObject({ replications: 100, events: 1000 });
     for (const [i, { name, metrics, objective }] of [second, first].entries()) {

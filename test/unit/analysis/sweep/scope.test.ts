@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { scopeOf } from "../../../../src/analysis/sweep/scope.ts";
+import { describeDesignSubset } from "../../../../src/analysis/sweep/scope.ts";
 
 const NAMES = ["rooms", "platform", "mtbf"];
 const GRID = ["1", "2", "3"].flatMap((rooms) =>
@@ -10,7 +10,7 @@ const GRID = ["1", "2", "3"].flatMap((rooms) =>
 );
 
 const scopeWhere = (isMeant) =>
-  scopeOf(
+  describeDesignSubset(
     NAMES,
     GRID,
     GRID.filter(({ values }) => isMeant(...values)),
@@ -31,7 +31,7 @@ test.each([
 
 test("designs without a short description are counted among those that enclose them", () => {
   const some = [0, 7, 14, 21, 28].map((i) => GRID[i]);
-  const { text, isExact } = scopeOf(NAMES, GRID, some);
+  const { text, isExact } = describeDesignSubset(NAMES, GRID, some);
   expect([text, isExact]).toEqual(["in 5 of the 25 designs with rooms=1 and mtbf from 30d to 10y", false]);
 });
 
@@ -48,7 +48,7 @@ test("an exact description matches the designs that are meant, and no others", (
       );
   fc.assert(
     fc.property(fc.subarray(all, { minLength: 1 }), (some) => {
-      const { text, isExact } = scopeOf(names, all, some);
+      const { text, isExact } = describeDesignSubset(names, all, some);
       fc.pre(isExact);
       expect(all.filter((design) => matches(text, design))).toEqual(some);
     }),

@@ -1,5 +1,9 @@
 import { expect, test } from "vitest";
-import { createDesign, type DesignMatrix, type SweepPlan } from "../../../../src/analysis/sweep/design.ts";
+import {
+  createDesignMatrix,
+  type DesignMatrix,
+  type SweepPlan,
+} from "../../../../src/analysis/sweep/design.ts";
 import { type Parameter, quantityOf } from "../../../../src/analysis/sweep/parameter.ts";
 import { PointRecord, type PointResult } from "../../../../src/analysis/sweep/point-record.ts";
 import { sweepRandom } from "../../../../src/analysis/sweep/random.ts";
@@ -35,7 +39,7 @@ function resultsOf({ points }: DesignMatrix, replications: (point: number) => nu
 }
 
 function measure(plan: SweepPlan, replications: (point: number) => number, asked = 40) {
-  const design = createDesign(plan, parameters, sweepRandom("1", "design"));
+  const design = createDesignMatrix(plan, parameters, sweepRandom("1", "design"));
   const points = resultsOf(design, replications);
   const isComplete = points.map((point) => point.replications === asked);
   const found = sensitivityOf(

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { candidateOf, watchedServices } from "../../../../src/analysis/sweep/candidates.ts";
+import { candidateOf, reportedServicesAt } from "../../../../src/analysis/sweep/candidates.ts";
 import { PointRecord } from "../../../../src/analysis/sweep/point-record.ts";
 import { secondStageSize } from "../../../../src/analysis/sweep/stages.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
@@ -23,7 +23,7 @@ services: {web: {needs: host, objective: ${objective}}}
   );
   const simulation = new Simulation(model);
   return Array.from({ length: runs }, (_, seed) => {
-    const record = new PointRecord(watchedServices(candidateOf(model), ["web"]), summarizeModel(model));
+    const record = new PointRecord(reportedServicesAt(candidateOf(model), ["web"]), summarizeModel(model));
     for (let size = FIRST; ; ) {
       const from = record.replications;
       for (let replication = from; replication < size; replication++) simulation.run(`${seed}`, replication);

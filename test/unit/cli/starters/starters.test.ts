@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { ALL_PLATFORMS } from "../../../../src/catalog/platforms/index.ts";
 import { starterText } from "../../../../src/cli/starters/starter.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
-import { warningsOn } from "../../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../../src/warnings/warnings.ts";
 import { simulate, totals } from "../../../support/simulate.ts";
 
 const parsed = (text: string, variant?: string) => parseScenario(text, "site.yaml", {}, {}, variant);
@@ -31,7 +31,7 @@ describe.each(ALL_PLATFORMS.map((platform) => [platform.name, platform] as const
     test("has no unexpected warnings, in the baseline or in its variant", () => {
       const [variant] = parsed(text).variants;
       const [baseline, changed] = [parsed(text), parsed(text, variant)].map((resolved) =>
-        warningsOn(resolved, compile(resolved)).map(({ message }) => message),
+        scenarioWarnings(resolved, compile(resolved)).map(({ message }) => message),
       );
       expect(baseline).toEqual([]);
       // This warning is expected, because bare-metal sites do not keep a spare rack.

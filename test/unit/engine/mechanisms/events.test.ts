@@ -1,11 +1,11 @@
 /** Tests which listeners receive an event, in which order and with which arguments. */
 import { expect, test } from "vitest";
-import { connect, Listener, type Subscriber } from "../../../../src/engine/mechanisms/dispatcher.ts";
+import { connectListeners, Listener, type Subscriber } from "../../../../src/engine/mechanisms/dispatcher.ts";
 import { EVENT_NAMES, Events } from "../../../../src/engine/mechanisms/events.ts";
 
 function connected(...listeners: Subscriber[]): Events {
   const events = new Events();
-  connect(events, listeners);
+  connectListeners(events, listeners);
   return events;
 }
 

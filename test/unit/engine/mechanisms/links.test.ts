@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { Links } from "../../../../src/engine/mechanisms/links.ts";
+import { HostNetworkLinks } from "../../../../src/engine/mechanisms/links.ts";
 import { TinySimulation, tinyModel } from "./tiny-model.ts";
 
 function linksOf(...hosts: Parameters<typeof tinyModel>[0]["hosts"]) {
   const simulation = new TinySimulation(tinyModel({ hosts, groups: [] }));
-  const links = new Links(simulation.context);
+  const links = new HostNetworkLinks(simulation.context);
   simulation.seal([]);
   return links;
 }

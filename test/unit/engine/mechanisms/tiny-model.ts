@@ -4,13 +4,13 @@
  */
 
 import type { Context } from "../../../../src/engine/mechanisms/context.ts";
-import { connect, type EventHandlers } from "../../../../src/engine/mechanisms/dispatcher.ts";
+import { connectListeners, type EventHandlers } from "../../../../src/engine/mechanisms/dispatcher.ts";
 import { EVENT_NAMES, Events } from "../../../../src/engine/mechanisms/events.ts";
 import {
   MIGRATION_OUTCOMES,
   MIGRATION_REASONS,
 } from "../../../../src/engine/mechanisms/migration/outcomes.ts";
-import { OnDemandChances } from "../../../../src/engine/state/chances.ts";
+import { FailureOnDemandChances } from "../../../../src/engine/state/chances.ts";
 import { CurrentSamplePath } from "../../../../src/engine/state/path.ts";
 import { RUNNING } from "../../../../src/engine/state/phases.ts";
 import { ClusterState } from "../../../../src/engine/state/state.ts";
@@ -28,7 +28,7 @@ import type { MigrationPolicy } from "../../../../src/model/policies/migration.t
 import type { PlacementPolicy } from "../../../../src/model/policies/placement.ts";
 import type { RebalancingPolicy } from "../../../../src/model/policies/rebalancing.ts";
 import type { Rule } from "../../../../src/model/rules.ts";
-import { SourceNumbers } from "../../../../src/model/source-numbers.ts";
+import { FailureSourceNumbers } from "../../../../src/model/source-numbers.ts";
 
 export type TinyGroup = Partial<Omit<InstanceGroup, "demand">> & {
   readonly count: number;
@@ -296,16 +296,16 @@ export class TinySimulation {
       engine: this.engine,
       state: this.state,
       parts: new Parts(model),
-      sources: new SourceNumbers(model),
+      sources: new FailureSourceNumbers(model),
       path: new CurrentSamplePath(this.engine.arrays),
       events: new Events(),
-      chances: new OnDemandChances(),
+      chances: new FailureOnDemandChances(),
     };
     const forwarders = EVENT_NAMES.map((name) => [
       name,
       (...details: unknown[]) => Reflect.apply(this.follows[name], this.follows, details),
     ]);
-    connect(this.context.events, [this.#recorder(), Object.fromEntries(forwarders)]);
+    connectListeners(this.context.events, [this.#recorder(), Object.fromEntries(forwarders)]);
   }
 
   get now(): number {

@@ -1,18 +1,18 @@
 import { describe, expect, it } from "vitest";
 import {
   COMPLETED,
-  MAINTENANCE,
-  REBALANCING,
+  MAINTENANCE_MIGRATION,
+  REBALANCING_MIGRATION,
   TIMED_OUT,
 } from "../../../../src/engine/mechanisms/migration/outcomes.ts";
-import { ACTIVITY_COUNTERS, Activity } from "../../../../src/engine/observers/activity.ts";
+import { ACTIVITY_COUNTERS, ActivityObserver } from "../../../../src/engine/observers/activity.ts";
 import { TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
 import { rowsOf } from "./rows.ts";
 
 function setUp() {
   const model = { ...tinyModel({ hosts: [{}], groups: [{ count: 3 }] }), horizon: 100 };
   const { context, engine } = new TinySimulation(model);
-  const activity = new Activity(context);
+  const activity = new ActivityObserver(context);
   engine.seal();
   const at = (time: number) => engine.queue.advanceTo(time);
   const end = () => {
@@ -57,10 +57,10 @@ describe("the activity observer", () => {
 
   it("counts all migrations, failed migrations and rebalancing moves", () => {
     const { activity, end } = setUp();
-    activity.migrationEnded(0, 0, 0, REBALANCING, COMPLETED);
-    activity.migrationEnded(0, 0, 0, REBALANCING, TIMED_OUT);
-    activity.migrationEnded(0, 0, 0, MAINTENANCE, TIMED_OUT);
-    activity.migrationEnded(0, 0, 0, MAINTENANCE, TIMED_OUT);
+    activity.migrationEnded(0, 0, 0, REBALANCING_MIGRATION, COMPLETED);
+    activity.migrationEnded(0, 0, 0, REBALANCING_MIGRATION, TIMED_OUT);
+    activity.migrationEnded(0, 0, 0, MAINTENANCE_MIGRATION, TIMED_OUT);
+    activity.migrationEnded(0, 0, 0, MAINTENANCE_MIGRATION, TIMED_OUT);
     expect(end()).toMatchObject({ migrations: 4, migrations_failed: 3, rebalancing_moves: 2 });
   });
 

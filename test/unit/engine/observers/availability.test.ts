@@ -3,7 +3,7 @@
  * are in test/behaviour/timelines.
  */
 import { describe, expect, it } from "vitest";
-import { Availability } from "../../../../src/engine/observers/availability.ts";
+import { AvailabilityObserver } from "../../../../src/engine/observers/availability.ts";
 import { RuleViolations } from "../../../../src/engine/observers/rule-violations.ts";
 import { TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
 import { attributionOf } from "./observer-setup.ts";
@@ -15,7 +15,12 @@ function setUp(warmUp: number, horizon: number) {
   const model = { ...tinyModel({ hosts: [{}], groups: [] }), services: SERVICES, warmUp, horizon };
   const { context, engine } = new TinySimulation(model);
   const { incidents, blame } = attributionOf(context);
-  const availability = new Availability(context, incidents, blame, new RuleViolations(context, incidents));
+  const availability = new AvailabilityObserver(
+    context,
+    incidents,
+    blame,
+    new RuleViolations(context, incidents),
+  );
   engine.seal();
   incidents.begin();
   const at = (time: number, incident = -1) => {

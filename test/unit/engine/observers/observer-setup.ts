@@ -2,7 +2,7 @@
 
 import { OutageAttribution } from "../../../../src/engine/attribution/outage-attribution.ts";
 import { ComponentFailedTimes } from "../../../../src/engine/attribution/part-times.ts";
-import { Reasons } from "../../../../src/engine/attribution/reasons.ts";
+import { DownReasonRecords } from "../../../../src/engine/attribution/reasons.ts";
 import type { Context } from "../../../../src/engine/mechanisms/context.ts";
 import { Incidents } from "../../../../src/engine/observers/incidents.ts";
 
@@ -13,6 +13,6 @@ export function incidentsOf(context: Context) {
 
 export function attributionOf(context: Context) {
   const { partTimes, incidents } = incidentsOf(context);
-  const reasons = new Reasons(context, { dataSetOf: () => -1, visitHolders: () => undefined });
+  const reasons = new DownReasonRecords(context, { dataSetOf: () => -1, visitHolders: () => undefined });
   return { incidents, blame: new OutageAttribution(context, reasons, incidents, partTimes) };
 }

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   CapacityIndex,
-  EXCLUDED,
+  EXCLUDED_FROM_SEARCH,
   fitsInto,
   type HostFilter,
   HostSearch,
@@ -32,7 +32,8 @@ function scan(
 ): number {
   let best = -1;
   free.forEach((host, position) => {
-    const isCandidate = host.cpu >= cpu - 1e-6 && host.memory >= memory - 1e-6 && host.score > EXCLUDED;
+    const isCandidate =
+      host.cpu >= cpu - 1e-6 && host.memory >= memory - 1e-6 && host.score > EXCLUDED_FROM_SEARCH;
     if (!isCandidate || !accepts(position)) return;
     if (best < 0 || host.score > free[best].score) best = position;
   });
@@ -44,7 +45,14 @@ function scan(
  */
 const free = fc.oneof(
   { weight: 4, arbitrary: fc.record({ cpu: fc.nat(8), memory: fc.nat(8), score: fc.nat(4) }) },
-  { weight: 1, arbitrary: fc.constant({ cpu: EXCLUDED, memory: EXCLUDED, score: EXCLUDED }) },
+  {
+    weight: 1,
+    arbitrary: fc.constant({
+      cpu: EXCLUDED_FROM_SEARCH,
+      memory: EXCLUDED_FROM_SEARCH,
+      score: EXCLUDED_FROM_SEARCH,
+    }),
+  },
 );
 const hosts = fc.integer({ min: 1, max: 200 });
 
@@ -104,7 +112,7 @@ describe("the capacity index", () => {
     index.update(1, 4, 0, 0.5);
     expect(best(index, 4, 1, ACCEPT_ALL)).toBe(-1);
     expect(best(index, 4, 0, ACCEPT_ALL)).toBe(1);
-    index.update(1, EXCLUDED, EXCLUDED, EXCLUDED);
+    index.update(1, EXCLUDED_FROM_SEARCH, EXCLUDED_FROM_SEARCH, EXCLUDED_FROM_SEARCH);
     expect(best(index, 0, 0, ACCEPT_ALL)).toBe(-1);
   });
 
@@ -131,7 +139,7 @@ describe("the capacity index", () => {
     const index = new CapacityIndex(arrays, upTo(4));
     index.update(2, 1, 1, 1);
     const snapshot = arrays.snapshot();
-    index.update(2, EXCLUDED, EXCLUDED, EXCLUDED);
+    index.update(2, EXCLUDED_FROM_SEARCH, EXCLUDED_FROM_SEARCH, EXCLUDED_FROM_SEARCH);
     index.update(0, 1, 1, 1);
     arrays.restore(snapshot);
     expect(best(index, 1, 1, ACCEPT_ALL)).toBe(2);

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import { smallSampleWarnings } from "../../../../src/metrics/estimates/warnings.ts";
 import { HOUR, STUB_MODEL, type StubOutage, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
@@ -21,7 +21,7 @@ function recordOf(
   return record;
 }
 
-const serviceOf = (record: RunAccumulator) => estimate(record, 0.95).services[0];
+const serviceOf = (record: RunAccumulator) => estimateRun(record, 0.95).services[0];
 
 const branch = (number: number, weight: number, hours: number, cause = 0): StubOutage => ({
   branch: number,

@@ -4,7 +4,7 @@
  */
 import { expect } from "vitest";
 import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import type { Interval } from "../../../../src/statistics/interval.ts";
 import { nightlyTest } from "../../../support/cases.ts";
 import { runPilotInProcess } from "../../../support/pilot.ts";
@@ -18,7 +18,7 @@ function metricsOf(text: string, runs = 1) {
     for (let i = 0; i < 30; i++) simulation.run("causes", 30 * run + i, plan);
     const record = new RunAccumulator(summarizeModel(model));
     record.add(simulation.take());
-    return estimate(record, 0.999).services[0].metrics;
+    return estimateRun(record, 0.999).services[0].metrics;
   });
 }
 

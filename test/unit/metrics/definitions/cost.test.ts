@@ -7,7 +7,7 @@ import {
 } from "../../../../src/analysis/compare/cost-per-nine.ts";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { costTotals } from "../../../../src/metrics/definitions/cost.ts";
-import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import type { RunManifest } from "../../../../src/metrics/estimates/manifest.ts";
 import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
 import type { Cost } from "../../../../src/model/cost.ts";
@@ -65,10 +65,10 @@ const costWith = (perHour: readonly number[]): Cost => ({
 
 describe("cost of downtime", () => {
   const downtimeOf = (years: readonly (readonly StubOutage[])[], perHour: readonly number[]) =>
-    estimate(recordOf(years, costWith(perHour)), 0.95).cost.cost_downtime_period;
+    estimateRun(recordOf(years, costWith(perHour)), 0.95).cost.cost_downtime_period;
 
   test("is the mean downtime over the cost period multiplied by its price", () => {
-    const { services, cost } = estimate(recordOf(TOGETHER, costWith([100])), 0.95);
+    const { services, cost } = estimateRun(recordOf(TOGETHER, costWith([100])), 0.95);
     // The mean downtime is 10.5 h a year, and the period is 3 years.
     expect(cost.cost_downtime_period?.estimate).toBeCloseTo(10.5 * 3 * 100, 6);
     expect(services.map(({ costOfDowntime }) => costOfDowntime)).toEqual([
@@ -110,7 +110,7 @@ describe("cost of downtime", () => {
 
 test("the metrics table has fixed costs without an interval, and the cost of downtime with one", () => {
   const record = recordOf(TOGETHER, costWith([100]));
-  const allRows = metricRows(estimate(record, 0.95), { name: "priced", cost: record.model.cost });
+  const allRows = metricRows(estimateRun(record, 0.95), { name: "priced", cost: record.model.cost });
   const rows = allRows.filter(({ metric }) => metric.startsWith("cost"));
   const none = { lower: -Infinity, upper: Infinity, confidence: Number.NaN };
   const exact = { subject: "priced", unit: "USD", estimate: 900, ...none };
@@ -158,7 +158,7 @@ describe("cost per nine gained", () => {
       const cost =
         total === undefined ? undefined : { items: [{ name: "all", total, optional: false }], total };
       const run = { cost } as RunManifest;
-      return { run, services: estimate(recordOf(years), 0.95).services };
+      return { run, services: estimateRun(recordOf(years), 0.95).services };
     };
     const often = Array.from({ length: 40 }, (_, year) => [
       down(0, 100 + (year % 3)),

@@ -1,7 +1,7 @@
 /** Tests the probability that a year has an outage longer than an hour. */
 import { expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import { cases } from "../../../support/cases.ts";
 import { HOUR, STUB_MODEL, type StubOutage, StubSimulator, YEAR } from "../../../support/simulator.ts";
 import { exponential, uniforms } from "../../statistics/random.ts";
@@ -19,7 +19,7 @@ function chanceFrom(replications: readonly (readonly StubOutage[])[], horizon: n
   const simulator = new StubSimulator((replication) => replications[replication], 1, horizon);
   for (const replication of replications.keys()) simulator.run("s", replication);
   record.add(simulator.take());
-  return estimate(record, 0.95).services[0].metrics.chance_of_outage_over_an_hour;
+  return estimateRun(record, 0.95).services[0].metrics.chance_of_outage_over_an_hour;
 }
 
 const outage = (year: number, hours: number) => ({ start: year * YEAR, duration: hours * HOUR, cause: 0 });

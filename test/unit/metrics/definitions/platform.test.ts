@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import { ColumnLog } from "../../../../src/tables/column-log.ts";
 import { ACTIVITY } from "../../../../src/tables/tables.ts";
 import { HOUR, STUB_MODEL, StubSimulator, YEAR } from "../../../support/simulator.ts";
@@ -31,7 +31,7 @@ function platformOf(rows: readonly Partial<Record<(typeof ACTIVITY.columns)[numb
       activity.columns[name as "events"][row] = value;
   });
   record.add([...simulator.take().filter(({ table }) => table !== ACTIVITY.name), activity.take()]);
-  return estimate(record, 0.95).platform;
+  return estimateRun(record, 0.95).platform;
 }
 
 test("reports restarts and stranded instance hours per year, and unmet CPU as a share of total demand", () => {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { mean, simulate } from "../../../support/simulate.ts";
@@ -46,7 +46,7 @@ describe("placement rule metrics", () => {
     times[replication]++;
   });
   const record = recordOf(4);
-  const { rules } = estimate(record, 0.95);
+  const { rules } = estimateRun(record, 0.95);
 
   it("match the violations table, when only some replications have violations", () => {
     expect(times.filter((count) => count === 0).length).toBeGreaterThan(3);
@@ -65,11 +65,11 @@ describe("placement rule metrics", () => {
   });
 
   it("do not depend on how the replications were batched", () => {
-    expect(estimate(recordOf(1), 0.95).rules).toEqual(rules);
+    expect(estimateRun(recordOf(1), 0.95).rules).toEqual(rules);
   });
 
   it("appear as rows of the metrics table", () => {
-    const rows = metricRows(estimate(record, 0.95), { name: "rules" });
+    const rows = metricRows(estimateRun(record, 0.95), { name: "rules" });
     const ruleRows = rows.filter(({ metric }) => metric.startsWith("rule_"));
     expect(ruleRows.map(({ metric, unit }) => [metric, unit])).toEqual([
       ["rule_violated_share/prod/etcd-spread", "1"],

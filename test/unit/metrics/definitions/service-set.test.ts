@@ -5,13 +5,13 @@ import pc from "picocolors";
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import type { RunManifest } from "../../../../src/metrics/estimates/manifest.ts";
 import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
 import { smallSampleWarnings } from "../../../../src/metrics/estimates/warnings.ts";
 import type { Blocks } from "../../../../src/report/document/document.ts";
 import { renderBlocks } from "../../../../src/report/document/terminal.ts";
-import { servicesSection } from "../../../../src/report/views/run/all-metrics.ts";
+import { allMetricsSection } from "../../../../src/report/views/run/all-metrics.ts";
 import { identicalServicesSentences } from "../../../../src/report/views/run/sentences.ts";
 import { ONE_SCREEN, runSummary } from "../../../../src/report/views/run/summary.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
@@ -50,7 +50,7 @@ services:
   const batches = simulation.take();
   const record = new RunAccumulator(summarizeModel(model));
   record.add(batches);
-  return { batches, record, estimates: estimate(record, 0.95) };
+  return { batches, record, estimates: estimateRun(record, 0.95) };
 }
 
 describe("three identical tenant services on four hosts", () => {
@@ -126,7 +126,7 @@ describe("three identical tenant services on four hosts", () => {
     });
 
     it("have one row of means, and a table of all members", () => {
-      const [before, members] = render(servicesSection(result)).split("All 3 tenant services");
+      const [before, members] = render(allMetricsSection(result)).split("All 3 tenant services");
       expect(before).toMatch(/^ *tenant \(3\) +met by 3 of 3 +\d/m);
       expect(namesIn(before)).toEqual(["tenant-all", "tenant-most"]);
       expect(namesIn(members)).toEqual(["tenant-1", "tenant-2", "tenant-3"]);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { verdictOf } from "../../../../src/metrics/definitions/service/objective.ts";
-import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
 import { smallSampleWarnings } from "../../../../src/metrics/estimates/warnings.ts";
 import { HOUR, STUB_MODEL, type StubOutage, StubSimulator, YEAR } from "../../../support/simulator.ts";
@@ -39,7 +39,7 @@ const outage = (hours: number, cause: number, censored = false) => ({
 /** Four years, three of which stay within the 8.76 h of downtime that 99.9 % allows. */
 const FOUR_YEARS = [[], [outage(1, 0)], [outage(1, 0), outage(1, 1)], [outage(10, 1)]];
 
-const estimatesOf = (record: RunAccumulator) => estimate(record, 0.95);
+const estimatesOf = (record: RunAccumulator) => estimateRun(record, 0.95);
 
 /** Returns the metrics of the record's only service. */
 const metricsOf = (record: RunAccumulator) => estimatesOf(record).services[0].metrics;
@@ -262,5 +262,5 @@ test("decides an objective only if the whole interval is on one side of it", () 
 });
 
 test("estimates no services from zero replications", () => {
-  expect(estimate(recordOf([]), 0.95).services).toEqual([]);
+  expect(estimateRun(recordOf([]), 0.95).services).toEqual([]);
 });

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import type { SloVerdict } from "../../../../src/metrics/definitions/service/objective.ts";
-import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import type { Part } from "../../../../src/model/services.ts";
 import { HOUR, STUB_MODEL, type StubOutage, StubSimulator, YEAR } from "../../../support/simulator.ts";
 import { exponential, uniforms } from "../../statistics/random.ts";
@@ -29,7 +29,7 @@ function resultOf(
   const simulator = new StubSimulator((year) => years[year], 2);
   for (let replication = 0; replication < years.length; replication++) simulator.run("1", replication);
   record.add(simulator.take());
-  return estimate(record, 0.95).services;
+  return estimateRun(record, 0.95).services;
 }
 
 const verdictsOf = (services: ReturnType<typeof resultOf>): (SloVerdict | undefined)[] =>

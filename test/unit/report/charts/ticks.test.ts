@@ -3,10 +3,10 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   durationTicks,
-  formatTime,
-  logTicks,
+  formatDurationTick,
+  logDurationTicks,
   ninesTicks,
-  roundSpan,
+  roundLogAxisBounds,
 } from "../../../../src/report/charts/ticks.ts";
 
 test.each([
@@ -22,7 +22,7 @@ test.each([
   [730 * 86_400 + 86_400, "2 y 1 d"],
   [5000 * 365 * 86_400, "5,000 y"],
 ])("formats %d s as %s", (seconds, text) => {
-  expect(formatTime(seconds)).toBe(text);
+  expect(formatDurationTick(seconds)).toBe(text);
 });
 
 const window = fc
@@ -49,11 +49,11 @@ test("roundSpan contains the original span, and has at least two well-separated 
   const duration = fc.double({ min: -3, max: 9, noNaN: true }).map((power) => Math.exp(power * Math.LN10));
   fc.assert(
     fc.property(duration, fc.double({ min: 1, max: 10, noNaN: true }), (first, factor) => {
-      const [from, to] = roundSpan(first, first * factor);
+      const [from, to] = roundLogAxisBounds(first, first * factor);
       expect(to).toBeGreaterThan(first * factor);
       expect(from).toBeLessThan(first);
       const scale = scaleLog([from, to], [0, 250]);
-      const places = logTicks(scale, 5).map(scale);
+      const places = logDurationTicks(scale, 5).map(scale);
       expect(places.length).toBeGreaterThanOrEqual(2);
       expect(places.every((x, i) => i === 0 || x >= places[i - 1] + 50)).toBe(true);
     }),
@@ -63,7 +63,7 @@ test("roundSpan contains the original span, and has at least two well-separated 
 
 test("logarithmic ticks prefer a second, minute, hour or day to other round durations", () => {
   const ticks = (from: number, to: number, count: number) =>
-    logTicks(scaleLog([from, to], [0, 500]), count).map(formatTime);
+    logDurationTicks(scaleLog([from, to], [0, 500]), count).map(formatDurationTick);
   expect(ticks(1, 100 * 86_400, 6)).toEqual(["1 s", "1 min", "1 h", "1 d", "100 d"]);
   expect(ticks(300, 43_200, 4)).toEqual(["10 min", "1 h", "6 h"]);
 });

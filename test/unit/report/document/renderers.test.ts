@@ -7,7 +7,7 @@ import {
   figure,
   groupedTable,
   list,
-  numeric,
+  numericColumn,
   section,
   table,
   text,
@@ -25,8 +25,8 @@ const SERVICES = table(
   ["api", "database"],
   [
     ["service", (name) => name],
-    [numeric("mean", "downtime per year"), () => ({ estimate: "4.0 h", interval: "3.9 … 4.2" })],
-    [numeric("p90", "downtime per year"), () => "10 h"],
+    [numericColumn("mean", "downtime per year"), () => ({ estimate: "4.0 h", interval: "3.9 … 4.2" })],
+    [numericColumn("p90", "downtime per year"), () => "10 h"],
     ["unused", () => undefined],
     [{ title: "remark", isOptional: true }, (name) => name === "api" && "public"],
   ],
@@ -86,8 +86,8 @@ More
           [{ title: "group", rows: items }],
           [
             ["name", () => "row"],
-            [numeric("a long heading", "span"), ([a, b]) => ({ estimate: a, interval: b, bar: 0.5 })],
-            [numeric("b", "span"), ([, , c]) => c],
+            [numericColumn("a long heading", "span"), ([a, b]) => ({ estimate: a, interval: b, bar: 0.5 })],
+            [numericColumn("b", "span"), ([, , c]) => c],
             ["c", ([, , , d]) => d],
           ],
         );
@@ -130,7 +130,7 @@ describe("the HTML renderer", () => {
       [nasty],
       [
         [nasty, String],
-        [numeric(nasty, nasty), String],
+        [numericColumn(nasty, nasty), String],
         [nasty, String],
         [nasty, String],
       ],

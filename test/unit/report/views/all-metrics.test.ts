@@ -1,9 +1,9 @@
 import pc from "picocolors";
 import { describe, expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
-import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
+import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import { renderBlocks } from "../../../../src/report/document/terminal.ts";
-import { servicesSection } from "../../../../src/report/views/run/all-metrics.ts";
+import { allMetricsSection } from "../../../../src/report/views/run/all-metrics.ts";
 import { HOUR, STUB_MODEL, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
 /**
@@ -27,8 +27,8 @@ function section(hours: readonly number[], objective: number, { width = 80, hori
     horizon,
   });
   record.add(simulator.take());
-  const result = { ...estimate(record, 0.95), run: { confidence: 0.95, method: { kind: "fixed" } } };
-  return renderBlocks(servicesSection(result), { colors: pc.createColors(false), width }).split("\n");
+  const result = { ...estimateRun(record, 0.95), run: { confidence: 0.95, method: { kind: "fixed" } } };
+  return renderBlocks(allMetricsSection(result), { colors: pc.createColors(false), width }).split("\n");
 }
 
 const row = (lines: readonly string[], label: string) =>

@@ -4,7 +4,7 @@ import picocolors from "picocolors";
 import { compareVariants } from "../../../../src/analysis/compare/comparison.ts";
 import { renderTerminal } from "../../../../src/report/document/terminal.ts";
 import { conclusionsOfRuns } from "../../../../src/report/views/compare/conclusion.ts";
-import { headline } from "../../../../src/report/views/compare/headline.ts";
+import { comparisonHeadline } from "../../../../src/report/views/compare/headline.ts";
 import { severalRunsOutput } from "../../../../src/report/views/compare/output.ts";
 import type { FinishedRun } from "../../../../src/runner/active-run.ts";
 import { compile, parseVariants } from "../../../../src/scenario/index.ts";
@@ -20,7 +20,7 @@ export async function compared(folder: string, scenario: string, replications: n
   const accumulators = finished.map(({ accumulator }) => accumulator);
   const differences = compareVariants(accumulators, 0.95, NO_UNCERTAINTY, variants.map(compile));
   const runs = finished.map(({ result }) => result);
-  const title = headline({ runs, differences });
+  const title = comparisonHeadline({ runs, differences });
   const printable = runs.map((result) => ({ result, folder, replaced: false }));
   const document = severalRunsOutput(
     { title, finished: printable, differences, notRun: [], folder: "out" },

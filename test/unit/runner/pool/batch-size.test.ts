@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { BatchSize } from "../../../../src/runner/pool/batch-size.ts";
+import { BatchSizer } from "../../../../src/runner/pool/batch-size.ts";
 
-describe("BatchSize", () => {
+describe("BatchSizer", () => {
   test("starts at one replication and grows stepwise to a quarter of a second of work", () => {
-    const size = new BatchSize();
+    const size = new BatchSizer();
     const taken: number[] = [];
     for (let task = 0; task < 5; task++) {
       const next = size.next(1_000_000, 2);
@@ -14,7 +14,7 @@ describe("BatchSize", () => {
   });
 
   test("shrinks at once when replications turn out slower", () => {
-    const size = new BatchSize();
+    const size = new BatchSizer();
     size.observe(1, 0.03);
     expect(size.next(1000, 2)).toBe(8);
     size.observe(8, 8);
@@ -22,7 +22,7 @@ describe("BatchSize", () => {
   });
 
   test("divides the remaining replications among the workers", () => {
-    const size = new BatchSize();
+    const size = new BatchSizer();
     for (let task = 0; task < 5; task++) size.observe(1000, 0.25);
     expect(size.next(10_000, 2)).toBe(1000);
     expect(size.next(100, 2)).toBe(25);
@@ -30,7 +30,7 @@ describe("BatchSize", () => {
   });
 
   test("stays constant if a size is specified", () => {
-    const size = new BatchSize(7);
+    const size = new BatchSizer(7);
     size.observe(7, 100);
     expect(size.next(100, 2)).toBe(7);
     expect(size.next(3, 2)).toBe(3);
@@ -38,7 +38,7 @@ describe("BatchSize", () => {
 });
 
 test("limits a batch to 2 MiB when replications are fast and produce many rows", () => {
-  const size = new BatchSize();
+  const size = new BatchSizer();
   for (let task = 0; task < 5; task++) {
     const replications = size.next(1e6, 1);
     size.observe(replications, replications * 1e-6, replications * 2 ** 17);

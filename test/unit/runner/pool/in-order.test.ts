@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { inOrder } from "../../../../src/runner/pool/in-order.ts";
+import { runConcurrentlyInOrder } from "../../../../src/runner/pool/in-order.ts";
 
 function counter(end: number): () => number | undefined {
   let task = 0;
@@ -8,7 +8,7 @@ function counter(end: number): () => number | undefined {
 
 const sleep = (milliseconds: number) => new Promise<void>((resolve) => setTimeout(resolve, milliseconds));
 
-describe("inOrder", () => {
+describe("runConcurrentlyInOrder", () => {
   test("yields results in the order of the tasks, whichever finishes first", async () => {
     const finished: number[] = [];
     const run = async (task: number) => {
@@ -17,7 +17,7 @@ describe("inOrder", () => {
       return task;
     };
     const yielded: number[] = [];
-    for await (const result of inOrder(counter(20), run, 6)) yielded.push(result);
+    for await (const result of runConcurrentlyInOrder(counter(20), run, 6)) yielded.push(result);
     expect(yielded).toEqual(Array.from({ length: 20 }, (_, i) => i));
     expect(finished).not.toEqual(yielded);
   });
@@ -31,7 +31,7 @@ describe("inOrder", () => {
       await sleep(task === 0 ? 20 : 0);
       return task;
     };
-    for await (const _ of inOrder(counter(30), run, 4)) {
+    for await (const _ of runConcurrentlyInOrder(counter(30), run, 4)) {
       yielded++;
       await sleep(1);
     }
@@ -48,7 +48,7 @@ describe("inOrder", () => {
     };
     const yielded: number[] = [];
     const consume = async () => {
-      for await (const result of inOrder(counter(10), run, 8)) yielded.push(result);
+      for await (const result of runConcurrentlyInOrder(counter(10), run, 8)) yielded.push(result);
     };
     await expect(consume()).rejects.toThrow("three");
     expect(yielded).toEqual([0, 1, 2]);

@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, onTestFinished, test } from "vitest";
 import { sampledPlacements } from "../../../../src/engine/failure-tests/sampled-placements.ts";
-import { firstPlan } from "../../../../src/engine/rare-events/branch-plan.ts";
+import { initialBranchPlan } from "../../../../src/engine/rare-events/branch-plan.ts";
 import { sourceClasses } from "../../../../src/engine/rare-events/source-classes.ts";
 import { ReplicationPool } from "../../../../src/runner/pool/replication-pool.ts";
-import { ThreadCount, WORK_PER_THREAD } from "../../../../src/runner/pool/thread-count.ts";
+import { ThreadCountEstimator, WORK_PER_THREAD } from "../../../../src/runner/pool/thread-count.ts";
 import { eventsOf, overviewOf } from "../../../../src/runner/replay/replay.ts";
 import { pathRequest } from "../../../../src/runner/replay/sample-path.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
@@ -32,8 +32,8 @@ const taskOf = (from: number, count: number) => ({
 
 describe("the number of threads", () => {
   /** Returns a count that has seen one replication take a hundredth of the work that justifies a thread. */
-  function countFor(models: number): ThreadCount {
-    const count = new ThreadCount(Array(models).fill(model));
+  function countFor(models: number): ThreadCountEstimator {
+    const count = new ThreadCountEstimator(Array(models).fill(model));
     count.observe({ ...taskOf(0, 1), model: 0 }, WORK_PER_THREAD / 100);
     return count;
   }
@@ -53,8 +53,8 @@ describe("the number of threads", () => {
   });
 
   test("does not expect probes or a run to cost as much as the pilot before them", () => {
-    const plan = firstPlan(sourceClasses(model), model);
-    const count = new ThreadCount([model]);
+    const plan = initialBranchPlan(sourceClasses(model), model);
+    const count = new ThreadCountEstimator([model]);
     count.observe({ ...taskOf(0, 1), model: 0, plan, isTuning: true }, WORK_PER_THREAD / 40);
     const pilot = { ...taskOf(0, 50), model: 0, plan, isTuning: true };
     const probes = { ...pilot, plan: { ...plan, probe: {} } };
@@ -66,7 +66,9 @@ describe("the number of threads", () => {
 
   test("grows with the instances of a cluster, which make each event slower", () => {
     const [cluster] = model.clusters;
-    const count = new ThreadCount([{ ...model, clusters: [{ ...cluster, instances: Array(900).fill(0) }] }]);
+    const count = new ThreadCountEstimator([
+      { ...model, clusters: [{ ...cluster, instances: Array(900).fill(0) }] },
+    ]);
     count.observe({ ...taskOf(0, 1), model: 0 }, WORK_PER_THREAD / 100);
     expect(count.wantedFor({ ...taskOf(1, 40), model: 0 })).toBe(2);
   });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { readDurations } from "../../../../src/analysis/fit/durations.ts";
-import { parseLength } from "../../../../src/scenario/logs/lengths.ts";
+import { parseLogDuration } from "../../../../src/scenario/logs/lengths.ts";
 import { componentNamesInLog } from "../../../../src/scenario/logs/outages.ts";
 import { readLog } from "../../../../src/scenario/logs/read.ts";
 import type { LogTableOptions } from "../../../../src/scenario/logs/table.ts";
@@ -56,7 +56,7 @@ test.each([
   ["01:05", "no unit"],
   ["-5m", "invalid"],
 ])("the duration %s is parsed as %s", (text, seconds) => {
-  expect(parseLength(text, undefined)).toBe(seconds);
+  expect(parseLogDuration(text, undefined)).toBe(seconds);
 });
 
 test("an end that has only a time of day may be on the next day", () => {

@@ -16,7 +16,7 @@ import { applyOverrides } from "../../../../src/scenario/load/overrides.ts";
 import type { RawMap } from "../../../../src/scenario/paths.ts";
 import { singlePointWarnings } from "../../../../src/warnings/single-points/single-point-warnings.ts";
 import { uncertainCallWarnings } from "../../../../src/warnings/uncertain-calls.ts";
-import { warningsOn } from "../../../../src/warnings/warnings.ts";
+import { scenarioWarnings } from "../../../../src/warnings/warnings.ts";
 
 export const SITE = parse(`
 title: A site
@@ -143,5 +143,8 @@ export function warningsOf(scenario: RawMap): readonly Problem[] {
     ...singlePointWarnings(model),
     ...uncertainCallWarnings(model, downtimes, [...downtimes.keys()], undefined),
   ];
-  return [...warningsOn(resolved, model), ...unlocated.map(({ message }) => ({ ...position, message }))];
+  return [
+    ...scenarioWarnings(resolved, model),
+    ...unlocated.map(({ message }) => ({ ...position, message })),
+  ];
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { discrepancy } from "../../../../src/statistics/fit/anderson-darling.ts";
 import { exponential } from "../../../../src/statistics/fit/exponential.ts";
-import type { Family } from "../../../../src/statistics/fit/family.ts";
-import { FAMILIES, fitFamilies } from "../../../../src/statistics/fit/fit.ts";
+import type { DistributionFamily } from "../../../../src/statistics/fit/family.ts";
+import { DISTRIBUTION_FAMILIES, fitFamilies } from "../../../../src/statistics/fit/fit.ts";
 import { survivalCurve } from "../../../../src/statistics/survival.ts";
 import { BALL_BEARINGS, lifetimesOf, REMISSIONS } from "./data.ts";
 
@@ -85,6 +85,6 @@ test("matches numerical integration of its definition when censoring times vary"
   expect(found.distance).toBeCloseTo(largest, 5);
 });
 
-function family(name: string): Family {
-  return FAMILIES.find((candidate) => candidate.name === name) ?? exponential;
+function family(name: string): DistributionFamily {
+  return DISTRIBUTION_FAMILIES.find((candidate) => candidate.name === name) ?? exponential;
 }

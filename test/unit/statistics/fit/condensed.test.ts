@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { exponential, gamma, lognormal, weibull } from "../../../../src/kernel/distributions.ts";
 import { condensedLikelihood } from "../../../../src/statistics/fit/condensed.ts";
-import type { Family, Point } from "../../../../src/statistics/fit/family.ts";
-import { FAMILIES, fitFamilies, maximumLikelihood } from "../../../../src/statistics/fit/fit.ts";
+import type { DistributionFamily, ParameterPoint } from "../../../../src/statistics/fit/family.ts";
+import { DISTRIBUTION_FAMILIES, fitFamilies, maximumLikelihood } from "../../../../src/statistics/fit/fit.ts";
 import { sum } from "../../../../src/statistics/sum.ts";
 import { Draws, lifetimesOf } from "./data.ts";
 
@@ -18,9 +18,9 @@ test.each([
   ["mostly censored", drawn(3000, gamma(2, 300), exponential(10))],
   ["rounded", lifetimesOf(drawn(3000, exponential(4)).ended.map(Math.ceil), [3, 3, 3, 40])],
 ])("the condensed likelihood ratio of %s lifetimes matches the sum over all of them", (_, data) => {
-  for (const family of FAMILIES) {
-    const point = maximumLikelihood(family, data) as Point;
-    const exact = (at: Point) =>
+  for (const family of DISTRIBUTION_FAMILIES) {
+    const point = maximumLikelihood(family, data) as ParameterPoint;
+    const exact = (at: ParameterPoint) =>
       sum(family.logDensity(data.logEnded, at)) + sum(family.logSurvival(data.logCensored, at));
     const condensed = condensedLikelihood(family, data, point);
     const step = 2 / Math.sqrt(data.ended.length);
@@ -32,8 +32,8 @@ test.each([
 test("a hundred times as many lifetimes need less than twice as many evaluations of the density", () => {
   const evaluations = (n: number) => {
     let count = 0;
-    const counting: Family = {
-      ...FAMILIES[0],
+    const counting: DistributionFamily = {
+      ...DISTRIBUTION_FAMILIES[0],
       logDensity: (logTimes) => {
         count += logTimes.length;
         return logTimes;

@@ -11,7 +11,7 @@ import {
   weibull,
 } from "../../../../src/kernel/distributions.ts";
 import type { FamilyName } from "../../../../src/statistics/fit/family.ts";
-import { FAMILIES, fitFamily } from "../../../../src/statistics/fit/fit.ts";
+import { DISTRIBUTION_FAMILIES, fitFamily } from "../../../../src/statistics/fit/fit.ts";
 import type { Interval } from "../../../../src/statistics/interval.ts";
 import { nightlyTest } from "../../../support/cases.ts";
 import { reportMeasurement } from "../../../support/measurements.ts";
@@ -54,7 +54,7 @@ describe.each([
         draws.seed(`${name} ${truth.family}`, set);
         const data = draws.sample(n, truth.distribution, censoring);
         ended += data.ended.length;
-        const family = FAMILIES.find(({ name: familyName }) => familyName === truth.family);
+        const family = DISTRIBUTION_FAMILIES.find(({ name: familyName }) => familyName === truth.family);
         const fit = family && fitFamily(family, data, 0.95);
         if (fit === undefined) throw new Error("no estimate");
         const covers = ({ lower, upper }: Interval, value: number) =>

@@ -7,8 +7,8 @@ import {
   lognormal,
   weibull,
 } from "../../../../src/kernel/distributions.ts";
-import type { FamilyName, Point } from "../../../../src/statistics/fit/family.ts";
-import { FAMILIES, maximumLikelihood } from "../../../../src/statistics/fit/fit.ts";
+import type { FamilyName, ParameterPoint } from "../../../../src/statistics/fit/family.ts";
+import { DISTRIBUTION_FAMILIES, maximumLikelihood } from "../../../../src/statistics/fit/fit.ts";
 import { type GoodnessOfFit, goodnessOfFit } from "../../../../src/statistics/fit/goodness-of-fit.ts";
 import type { Lifetimes } from "../../../../src/statistics/fit/lifetimes.ts";
 import { cases } from "../../../support/cases.ts";
@@ -16,7 +16,7 @@ import { Draws, lifetimesOf } from "./data.ts";
 
 const SIMULATIONS = 99;
 
-function fitted(name: FamilyName, { spread, location }: Point): Distribution {
+function fitted(name: FamilyName, { spread, location }: ParameterPoint): Distribution {
   if (name === "exponential") return exponential(Math.exp(location));
   if (name === "weibull") return weibull(Math.exp(spread), Math.exp(location));
   if (name === "lognormal") return lognormal(Math.exp(location), Math.exp(spread));
@@ -24,7 +24,7 @@ function fitted(name: FamilyName, { spread, location }: Point): Distribution {
 }
 
 function testFit(name: FamilyName, data: Lifetimes, seed: string): GoodnessOfFit {
-  const family = FAMILIES.find((candidate) => candidate.name === name);
+  const family = DISTRIBUTION_FAMILIES.find((candidate) => candidate.name === name);
   if (family === undefined) throw new Error(name);
   const point = maximumLikelihood(family, data);
   if (point === undefined) throw new Error("no estimate");

@@ -8,8 +8,12 @@ import {
   lognormal,
   weibull,
 } from "../../../../src/kernel/distributions.ts";
-import type { Family, FamilyName, Point } from "../../../../src/statistics/fit/family.ts";
-import { FAMILIES, maximumLikelihood } from "../../../../src/statistics/fit/fit.ts";
+import type {
+  DistributionFamily,
+  FamilyName,
+  ParameterPoint,
+} from "../../../../src/statistics/fit/family.ts";
+import { DISTRIBUTION_FAMILIES, maximumLikelihood } from "../../../../src/statistics/fit/fit.ts";
 import { goodnessOfFit, ungroupedBootstrap } from "../../../../src/statistics/fit/goodness-of-fit.ts";
 import { GroupedBootstrap } from "../../../../src/statistics/fit/grouped-bootstrap.ts";
 import type { Lifetimes } from "../../../../src/statistics/fit/lifetimes.ts";
@@ -24,8 +28,8 @@ function drawn(set: number, ...parameters: Parameters<Draws["sample"]>): Lifetim
 
 /** Fits the family `name` to `data`, and returns the fit with the random draws for its bootstrap. */
 function fitted(name: FamilyName, data: Lifetimes, seed = "bootstrap") {
-  const family = FAMILIES.find((candidate) => candidate.name === name) as Family;
-  const point = maximumLikelihood(family, data) as Point;
+  const family = DISTRIBUTION_FAMILIES.find((candidate) => candidate.name === name) as DistributionFamily;
+  const point = maximumLikelihood(family, data) as ParameterPoint;
   const distribution = distributionOf(name, point);
   const draws = new Draws();
   const drawsOf = (simulation: number) => {

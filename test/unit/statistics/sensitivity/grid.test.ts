@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { mainEffects } from "../../../../src/statistics/sensitivity/main-effects.ts";
-import { crossProduct } from "../../../../src/statistics/sensitivity/noisy-output.ts";
+import { unbiasedDifferenceProduct } from "../../../../src/statistics/sensitivity/noisy-output.ts";
 import { pairedChange } from "../../../../src/statistics/sensitivity/paired-change.ts";
 import { uniforms } from "../random.ts";
 import { counts, exactOutputs, GROUPS, noisyOutputs } from "./functions.ts";
@@ -95,7 +95,7 @@ test("the mean product of different groups is an unbiased estimate of the square
   const [groupMeans] = noisyOutputs(() => 2, [Float64Array.of(0)], { own: 0, common: 10 }, "square");
   const estimates = Array.from({ length: 400 }, (_, i) => {
     const [means] = noisyOutputs(() => 2, [Float64Array.of(0)], { own: 10, common: 0 }, `square ${i}`);
-    return crossProduct(means, zeros, means, zeros, counts);
+    return unbiasedDifferenceProduct(means, zeros, means, zeros, counts);
   });
   const mean = estimates.reduce((sum, value) => sum + value, 0) / estimates.length;
   const spread = estimates.reduce((sum, value) => sum + (value - mean) ** 2, 0) / (estimates.length - 1);
@@ -104,5 +104,8 @@ test("the mean product of different groups is an unbiased estimate of the square
   let pairs = 0;
   for (const [g, a] of groupMeans.entries())
     for (const [h, b] of groupMeans.entries()) if (g !== h) pairs += a * b;
-  expect(crossProduct(groupMeans, zeros, groupMeans, zeros, counts)).toBeCloseTo(pairs / (30 * 29), 9);
+  expect(unbiasedDifferenceProduct(groupMeans, zeros, groupMeans, zeros, counts)).toBeCloseTo(
+    pairs / (30 * 29),
+    9,
+  );
 });

@@ -1,5 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { sobolDesign, sobolIndices, sobolRows } from "../../../../src/statistics/sensitivity/sobol.ts";
+import {
+  sobolDesign,
+  sobolIndices,
+  sobolPointsPerSample,
+} from "../../../../src/statistics/sensitivity/sobol.ts";
 import { uniforms } from "../random.ts";
 import {
   counts,
@@ -31,7 +35,7 @@ function indicesOf(
 
 test("a base sample is a point of A, one of B, and A with each value of B in turn", () => {
   const design = sobolDesign(5, 3, uniforms("rows"));
-  expect(design.length).toBe(5 * sobolRows(3));
+  expect(design.length).toBe(5 * sobolPointsPerSample(3));
   for (let sample = 0; sample < 5; sample++) {
     const [a, b, ...mixed] = design.slice(5 * sample, 5 * sample + 5);
     for (const [parameter, point] of mixed.entries()) {

@@ -1,6 +1,6 @@
 /** Tests the breaches of calendar and rolling windows in single histories, against hand calculations. */
 import { expect, test } from "vitest";
-import { type DowntimeSpan, SloWindows, unionOf } from "../../../../src/statistics/windows/breaches.ts";
+import { type DowntimeSpan, SloWindows, unionOfSpans } from "../../../../src/statistics/windows/breaches.ts";
 
 const spans = (...pairs: [number, number][]): DowntimeSpan[] => pairs.map(([start, end]) => ({ start, end }));
 /** Windows of length 30 with a budget of 2, in years of length 100. */
@@ -51,5 +51,5 @@ test("the worst window is found even if the observation is shorter than a window
 });
 
 test("overlapping spans count once", () => {
-  expect(unionOf(spans([0, 4], [9, 10]), spans([1, 2], [3, 6]))).toMatchObject(spans([0, 6], [9, 10]));
+  expect(unionOfSpans(spans([0, 4], [9, 10]), spans([1, 2], [3, 6]))).toMatchObject(spans([0, 6], [9, 10]));
 });

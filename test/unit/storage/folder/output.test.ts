@@ -3,7 +3,7 @@ import { hostname } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { writeManifestAndChecksums } from "../../../../src/storage/folder/checksums.ts";
-import { createRunFolder, Output } from "../../../../src/storage/folder/output.ts";
+import { LockedResultsFolder, prepareRunFolder } from "../../../../src/storage/folder/output.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
@@ -18,7 +18,7 @@ function writeFiles(folder: string, ...files: string[]): void {
 
 /** Publishes a result with the tables `files`, and a metrics table for each of `variants`. */
 async function publish(files: string[], variants: string[] = []): Promise<void> {
-  const output = await Output.open(inFolder("out"), RESULT, variants);
+  const output = await LockedResultsFolder.open(inFolder("out"), RESULT, variants);
   for (const variant of variants) {
     writeFiles(output.staged, `${variant}/metrics.arrow`);
     writeManifestAndChecksums(join(output.staged, variant), {});
@@ -34,16 +34,16 @@ const filesIn = (folder: string) =>
     .filter((name) => name.includes("."))
     .sort();
 
-describe("createRunFolder", () => {
+describe("prepareRunFolder", () => {
   test("creates a folder and its parents, and accepts an empty folder", () => {
-    createRunFolder(inFolder("a", "b"));
+    prepareRunFolder(inFolder("a", "b"));
     expect(readdirSync(inFolder("a"))).toEqual(["b"]);
-    createRunFolder(inFolder("a", "b"));
+    prepareRunFolder(inFolder("a", "b"));
   });
 
   test("accepts an earlier run, and leaves its files until they are replaced", () => {
     writeFiles(inFolder(), "run.json", "metrics.arrow", "notes.txt");
-    createRunFolder(inFolder());
+    prepareRunFolder(inFolder());
     expect(readFileSync(inFolder("metrics.arrow"), "utf8")).toBe("metrics.arrow");
   });
 
@@ -57,15 +57,15 @@ describe("createRunFolder", () => {
     "v/a",
   ])("refuses a folder with %s in it", (name) => {
     writeFiles(inFolder(), name);
-    expect(() => createRunFolder(inFolder(), ["v"])).toThrow(/specify a new or empty folder with --out/);
+    expect(() => prepareRunFolder(inFolder(), ["v"])).toThrow(/specify a new or empty folder with --out/);
   });
 
   test("refuses a file", () => {
     writeFileSync(inFolder("file"), "");
-    expect(() => createRunFolder(inFolder("file"))).toThrow(
+    expect(() => prepareRunFolder(inFolder("file"))).toThrow(
       `${inFolder("file")} cannot be used as the output folder: a file with that name already exists`,
     );
-    expect(() => createRunFolder(inFolder("file", "run", "1"))).toThrow(
+    expect(() => prepareRunFolder(inFolder("file", "run", "1"))).toThrow(
       `cannot be used as the output folder: ${inFolder("file")} is a file, not a folder`,
     );
   });
@@ -76,7 +76,9 @@ describe("createRunFolder", () => {
   ])("explains why the folder %s cannot be created", (name, reason) => {
     symlinkSync(inFolder("nowhere"), inFolder("dangling"));
     const folder = inFolder(name);
-    expect(() => createRunFolder(folder)).toThrow(`${folder} cannot be used as the output folder: ${reason}`);
+    expect(() => prepareRunFolder(folder)).toThrow(
+      `${folder} cannot be used as the output folder: ${reason}`,
+    );
   });
 });
 
@@ -122,8 +124,8 @@ describe("a folder in use", () => {
     ["part", "part", "a", true],
     ["part", "result", "a", true],
   ] as const)("for a %s of run a is shared with a %s of run %s: %s", async (first, makes, key, isShared) => {
-    const holder = await Output.open(inFolder(), { makes: first, key: "a" });
-    const other = Output.open(inFolder(), { makes, key });
+    const holder = await LockedResultsFolder.open(inFolder(), { makes: first, key: "a" });
+    const other = LockedResultsFolder.open(inFolder(), { makes, key });
     if (isShared) (await other).close();
     else await expect(other).rejects.toThrow(`is in use by process ${process.pid} on `);
     holder.close();
@@ -137,18 +139,20 @@ describe("a folder in use", () => {
       far,
       `unfinished/result.a.4999999.${hostname().replaceAll(/\W(?<!-)/g, "_")}.00000000.lock`,
     );
-    await expect(Output.open(inFolder(), RESULT)).rejects.toThrow(/on far-away; .*expires after one minute/);
+    await expect(LockedResultsFolder.open(inFolder(), RESULT)).rejects.toThrow(
+      /on far-away; .*expires after one minute/,
+    );
     const before = Date.now() / 1000 - 70;
     utimesSync(inFolder(far), before, before);
-    (await Output.open(inFolder(), RESULT)).close();
+    (await LockedResultsFolder.open(inFolder(), RESULT)).close();
     expect(readdirSync(inFolder())).toEqual([]);
   });
 
   test("cannot be published to by a process whose lock expired and was taken over", async () => {
-    const asleep = await Output.open(inFolder(), RESULT);
+    const asleep = await LockedResultsFolder.open(inFolder(), RESULT);
     const [lock] = readdirSync(asleep.unfinished);
     utimesSync(join(asleep.unfinished, lock), 0, 0);
-    const other = await Output.open(inFolder(), RESULT);
+    const other = await LockedResultsFolder.open(inFolder(), RESULT);
     expect(() => asleep.publish()).toThrow(/another process took over/);
     for (const output of [asleep, other]) output.close();
   });

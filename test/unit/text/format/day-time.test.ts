@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from "commander";
 import { describe, expect, it } from "vitest";
-import { parseDayTime } from "../../../../src/cli/options/values.ts";
+import { parseSimulatedTime } from "../../../../src/cli/options/values.ts";
 import { formatDayTime } from "../../../../src/text/format/day-time.ts";
 
 const MOMENT = ((34 * 24 + 7) * 60 + 12) * 60 + 5.3;
@@ -18,7 +18,7 @@ describe("formatDayTime", () => {
   });
 });
 
-describe("parseDayTime", () => {
+describe("parseSimulatedTime", () => {
   it.each([
     ["day 34 07:12:05.3", MOMENT],
     ["day 34", 34 * 86_400],
@@ -27,20 +27,20 @@ describe("parseDayTime", () => {
     ["0s", 0],
     ["1.5h", 5400],
   ])("parses %s", (text, seconds) => {
-    expect(parseDayTime(text)).toBeCloseTo(seconds, 9);
+    expect(parseSimulatedTime(text)).toBeCloseTo(seconds, 9);
   });
 
   it.each(["34", "day", "day 34 25:00", "day 34 07:60", "day 34 07:12:61", "day -1", "-5s", "noon", ""])(
     "rejects %j",
     (text) => {
-      expect(() => parseDayTime(text)).toThrow(InvalidArgumentError);
+      expect(() => parseSimulatedTime(text)).toThrow(InvalidArgumentError);
     },
   );
 
   it("reads what formatDayTime writes", () => {
     for (let i = 0; i < 1000; i++) {
       const seconds = i * 98_765.43;
-      expect(Math.abs(parseDayTime(formatDayTime(seconds)) - seconds)).toBeLessThanOrEqual(0.0501);
+      expect(Math.abs(parseSimulatedTime(formatDayTime(seconds)) - seconds)).toBeLessThanOrEqual(0.0501);
     }
   });
 });

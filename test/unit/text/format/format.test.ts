@@ -10,8 +10,8 @@ import {
   formatMoney,
   formatMoneyInterval,
   formatNines,
-  formatNumber,
   formatNumberChange,
+  formatNumberInterval,
   formatShare,
   formatWholePercent,
 } from "../../../../src/text/format/format.ts";
@@ -121,22 +121,25 @@ test("a share between 0 and 1 is never printed as 0 or 100 %, and lies within it
 });
 
 test("numbers are rounded to the leading digit of the half-width", () => {
-  expect(formatNumber(interval(0.9134, 0.8512, 0.9711))).toEqual({
+  expect(formatNumberInterval(interval(0.9134, 0.8512, 0.9711))).toEqual({
     estimate: "0.91",
     interval: "0.85 … 0.97",
   });
-  expect(formatNumber(interval(1871.2, 1866.9, 1875.4))).toEqual({
+  expect(formatNumberInterval(interval(1871.2, 1866.9, 1875.4))).toEqual({
     estimate: "1,871",
     interval: "1,867 … 1,875",
   });
-  expect(formatNumber(interval(123_456, 120_000, 127_000))).toEqual({
+  expect(formatNumberInterval(interval(123_456, 120_000, 127_000))).toEqual({
     estimate: "123,000",
     interval: "120,000 … 127,000",
   });
 });
 
 test("an estimate with no observed events is printed with a one-sided bound", () => {
-  expect(formatNumber(interval(0, 0, 0.0599))).toEqual({ estimate: "none seen", interval: "below 0.060" });
+  expect(formatNumberInterval(interval(0, 0, 0.0599))).toEqual({
+    estimate: "none seen",
+    interval: "below 0.060",
+  });
   expect(formatDurationInterval(interval(0, 0, HOUR))).toEqual({
     estimate: "none seen",
     interval: "below 60 min",

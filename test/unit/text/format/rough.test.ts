@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { formatShareOfTotal } from "../../../../src/text/format/format.ts";
 import {
-  chanceOrBound,
+  formatChanceOrBound,
   formatRoughInterval,
   joinEstimateAndInterval,
   roughChance,
   roughEstimate,
-  TIME,
+  TIME_SCALE,
 } from "../../../../src/text/format/rough.ts";
 
 const HOUR = 3600;
@@ -29,7 +29,7 @@ test.each([
   "%d h between %d and %d is printed with the digits that the interval supports",
   (mean, low, high, text) => {
     const duration = { estimate: mean * HOUR, lower: low * HOUR, upper: high * HOUR };
-    expect(joinEstimateAndInterval(formatRoughInterval(duration, TIME))).toBe(text);
+    expect(joinEstimateAndInterval(formatRoughInterval(duration, TIME_SCALE))).toBe(text);
   },
 );
 
@@ -44,18 +44,20 @@ test.each([
 });
 
 test("a distant upper bound has its own unit, and does not round off the estimate", () => {
-  expect(formatRoughInterval({ estimate: 21, lower: 19, upper: 950 }, TIME)).toEqual({
+  expect(formatRoughInterval({ estimate: 21, lower: 19, upper: 950 }, TIME_SCALE)).toEqual({
     estimate: "21 s",
     interval: "19 s … 16 min",
   });
 });
 
 test("a distant bound does not round off an estimate that is printed alone", () => {
-  expect(roughEstimate({ estimate: 14 * HOUR, lower: 13 * HOUR, upper: 200 * HOUR }, TIME)).toBe("14 h");
+  expect(roughEstimate({ estimate: 14 * HOUR, lower: 13 * HOUR, upper: 200 * HOUR }, TIME_SCALE)).toBe(
+    "14 h",
+  );
 });
 
 test("a chance that was seen in all of 20 years prints as its lower bound", () => {
-  expect(chanceOrBound({ estimate: 1, lower: 0.025 ** (1 / 20), upper: 1 })).toBe("> 83 %");
+  expect(formatChanceOrBound({ estimate: 1, lower: 0.025 ** (1 / 20), upper: 1 })).toBe("> 83 %");
 });
 
 test("a share of downtime that is nearly all of it prints as 100 %", () => {

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
 import { executeRun } from "../../../../src/runner/run.ts";
-import { runScenario } from "../../../../src/runner/stored/scenario.ts";
+import { describeScenarioForRun } from "../../../../src/runner/stored/scenario.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 
 export const modelText = (name: string) => readFileSync(new URL(`${name}.yaml`, import.meta.url), "utf8");
@@ -11,7 +11,7 @@ export const modelText = (name: string) => readFileSync(new URL(`${name}.yaml`, 
 export async function runModel(text: string, options = {}) {
   const resolved = parseScenario(text, "model.yaml");
   const model = compile(resolved);
-  const { result } = await executeRun(runScenario(resolved, model), model, {
+  const { result } = await executeRun(describeScenarioForRun(resolved, model), model, {
     seed: "2",
     replications: 30,
     confidence: 0.95,

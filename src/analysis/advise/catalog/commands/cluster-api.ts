@@ -4,7 +4,7 @@
  */
 
 import type { Model } from "../../../../model/model.ts";
-import type { RealSetting } from "../../advice.ts";
+import type { ChangeInstructions } from "../../advice.ts";
 import type { SiteGroup } from "../site.ts";
 import { scaleCommand } from "./kubectl.ts";
 import { placeholderFor } from "./real-objects.ts";
@@ -13,7 +13,7 @@ import { DOCUMENTATION_URLS, sh, shellSetting } from "./settings.ts";
 export const MANAGEMENT_KUBECTL = "kubectl --context MANAGEMENT_CLUSTER -n NAMESPACE";
 
 /** Returns a setting that runs `lines` against the management cluster of Cluster API. */
-export function clusterApiSetting(summary: string, ...lines: readonly string[]): RealSetting {
+export function clusterApiSetting(summary: string, ...lines: readonly string[]): ChangeInstructions {
   const steps = ["# This applies only if Cluster API manages these nodes.", ...lines];
   return shellSetting(`${summary} (only with Cluster API)`, steps, DOCUMENTATION_URLS.clusterApi);
 }
@@ -32,11 +32,11 @@ export function usesClusterApi({ hosts, clusters }: Model, { cluster }: SiteGrou
 /**
  * Returns the Cluster API command that scales the group's control plane or machine deployment to `replicas`.
  */
-export function clusterApiScale(
+export function clusterApiScaleSetting(
   kind: "KubeadmControlPlane" | "MachineDeployment",
   { localName, instances }: SiteGroup,
   replicas: number,
-): RealSetting {
+): ChangeInstructions {
   const object = `\\\n  ${sh`${`${kind.toLowerCase()}/${placeholderFor(localName)}`}`}`;
   return clusterApiSetting(
     `${kind} replicas`,

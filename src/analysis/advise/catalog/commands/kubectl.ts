@@ -1,13 +1,13 @@
 /** Builds kubectl commands that change only the fields that they name. */
 
 import { shellWord } from "../../../../text/shell-word.ts";
-import { shortened } from "../../../../text/visible.ts";
-import type { RealSetting } from "../../advice.ts";
+import { escapeAndTruncate } from "../../../../text/visible.ts";
+import type { ChangeInstructions } from "../../advice.ts";
 import type { SiteCluster, SiteGroup } from "../site.ts";
 import { indented, sh, shellSetting } from "./settings.ts";
 
 /** The JSON pointer of the pod's or VM's spec in a Deployment, StatefulSet or VirtualMachine. */
-export const TEMPLATE_SPEC = "/spec/template/spec";
+export const TEMPLATE_SPEC_POINTER = "/spec/template/spec";
 
 /**
  * The placeholder for an unknown pod selector. It is deliberately invalid so that the API server rejects it;
@@ -54,9 +54,9 @@ export function workloadSetting(
   summary: string,
   steps: readonly string[],
   source: string,
-): RealSetting {
+): ChangeInstructions {
   if (imported?.source === undefined) return shellSetting(summary, steps, source);
-  const manager = shortened(imported.source, MANAGER_LENGTH_MAX);
+  const manager = escapeAndTruncate(imported.source, MANAGER_LENGTH_MAX);
   const note = [
     `# This workload is managed by ${manager}.`,
     "# Change the value there, or the next update undoes these commands.",
@@ -156,6 +156,6 @@ export function createOrInsertCommand(
 }
 
 /** Returns a soft topology spread constraint. */
-export function softSpread(labelSelector: object, topologyKey: string): object {
+export function softSpreadConstraint(labelSelector: object, topologyKey: string): object {
   return { maxSkew: 1, topologyKey, whenUnsatisfiable: "ScheduleAnyway", labelSelector };
 }

@@ -1,14 +1,14 @@
 /** Builds the commands that change the templates of KubeVirt VMs. */
 import { grouped } from "../../../../text/format/grouped.ts";
-import type { RealSetting } from "../../advice.ts";
+import type { ChangeInstructions } from "../../advice.ts";
 import type { SiteGroup } from "../site.ts";
 import {
   createOrInsertCommand,
   type KubectlTarget,
   kubectlIn,
   patchCommand,
-  softSpread,
-  TEMPLATE_SPEC,
+  softSpreadConstraint,
+  TEMPLATE_SPEC_POINTER,
 } from "./kubectl.ts";
 import { HOSTNAME_KEY, labelCommands, topologyKeyIn } from "./node-labels.ts";
 import {
@@ -26,12 +26,12 @@ const LABEL_MAX = 63;
 /**
  * Returns a setting that runs the commands in `first` once, and then runs `commands` for each VM of `groups`.
  */
-export function forEachVm(
+export function perVmSetting(
   summary: string,
   groups: readonly SiteGroup[],
   commands: (vm: KubectlTarget) => readonly string[],
   first: readonly string[] = [],
-): RealSetting {
+): ChangeInstructions {
   const loops = grouped(
     groups.flatMap(({ vms }) => vms),
     ({ namespace }) => namespace,
@@ -73,30 +73,30 @@ function namespacesOf({ vms }: SiteGroup): string[] {
  * Returns the commands that spread the VMs of `group` over `level`. Returns undefined if the VMs are in
  * several namespaces, because a topology spread constraint covers only one.
  */
-export function vmSpread(group: SiteGroup, level: string): RealSetting | undefined {
+export function vmSpreadSetting(group: SiteGroup, level: string): ChangeInstructions | undefined {
   if (namespacesOf(group).length > 1) return undefined;
   const labels = labelOf(group);
-  const constraint = softSpread({ matchLabels: labels }, topologyKeyIn(group.cluster, level));
-  return forEachVm(
+  const constraint = softSpreadConstraint({ matchLabels: labels }, topologyKeyIn(group.cluster, level));
+  return perVmSetting(
     "a new label and topologySpreadConstraints",
     [group],
     (vm) => [
       patchCommand(vm, "merge", { spec: { template: { metadata: { labels } } } }),
-      createOrInsertCommand(vm, `${TEMPLATE_SPEC}/topologySpreadConstraints`, [constraint]),
+      createOrInsertCommand(vm, `${TEMPLATE_SPEC_POINTER}/topologySpreadConstraints`, [constraint]),
     ],
     labelCommands(group.cluster, level),
   );
 }
 
-export function vmAntiAffinity(group: SiteGroup): RealSetting {
+export function vmAntiAffinitySetting(group: SiteGroup): ChangeInstructions {
   const [labels, namespaces] = [labelOf(group), namespacesOf(group)];
   const term = {
     labelSelector: { matchLabels: labels },
     topologyKey: HOSTNAME_KEY,
     ...(namespaces.length > 1 && { namespaces }),
   };
-  const list = `${TEMPLATE_SPEC}/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution`;
-  return forEachVm("a new label and podAntiAffinity", [group], (vm) => [
+  const list = `${TEMPLATE_SPEC_POINTER}/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution`;
+  return perVmSetting("a new label and podAntiAffinity", [group], (vm) => [
     // Merging an empty map creates the parent fields of the anti-affinity list if they are missing, and
     // leaves existing ones unchanged.
     patchCommand(vm, "merge", {

@@ -1,5 +1,5 @@
 /** Builds the commands of a medik8s NodeHealthCheck. */
-import type { RealSetting } from "../../advice.ts";
+import type { ChangeInstructions } from "../../advice.ts";
 import type { SiteCluster } from "../site.ts";
 import { createCommand, kubectlFor, kubectlIn } from "./kubectl.ts";
 import { shellSetting } from "./settings.ts";
@@ -37,10 +37,10 @@ function healthCheck(remediationTemplate: object): object {
 }
 
 /** Returns the commands that create a medik8s NodeHealthCheck with the given remediation template. */
-export function nodeHealthCheck(
+export function nodeHealthCheckSetting(
   cluster: SiteCluster,
   { apiVersion, kind, name }: (typeof REMEDIATIONS)[number],
-): RealSetting {
+): ChangeInstructions {
   return shellSetting(
     `a medik8s NodeHealthCheck with a ${kind}`,
     [

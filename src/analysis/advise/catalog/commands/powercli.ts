@@ -1,5 +1,5 @@
 /** Builds PowerCLI scripts that stop unless each name matches exactly one object. */
-import type { RealSetting } from "../../advice.ts";
+import type { ChangeInstructions } from "../../advice.ts";
 import type { SiteCluster } from "../site.ts";
 import { DOCUMENTATION_URLS, indented } from "./settings.ts";
 
@@ -7,7 +7,7 @@ import { DOCUMENTATION_URLS, indented } from "./settings.ts";
  * Quotes `text` for PowerShell. Typographic single quotes are escaped too, because they also end a PowerShell
  * string.
  */
-export function powerShellWord(text: string): string {
+export function quoteForPowerShell(text: string): string {
   return `'${text.replace(/['\u2018-\u201b]/g, "$&$&")}'`;
 }
 
@@ -27,7 +27,7 @@ const NAMES_PER_LINE = 3;
 
 function named(noun: string, names: readonly string[]): string {
   const words = names.map(
-    (name, i) => (names.length > 1 && i % NAMES_PER_LINE === 0 ? "\n  " : "") + powerShellWord(name),
+    (name, i) => (names.length > 1 && i % NAMES_PER_LINE === 0 ? "\n  " : "") + quoteForPowerShell(name),
   );
   return `Get-${noun} | Select-Named ${names.length > 1 ? `@(${words.join(",")})` : words[0]}`;
 }
@@ -36,7 +36,11 @@ function named(noun: string, names: readonly string[]): string {
  * Returns a PowerCLI line that looks up the hosts or VMs called `names` in `$cluster`, and assigns them to
  * `variable`.
  */
-export function lookUpLine(variable: string, noun: "VM" | "VMHost", names: readonly string[]): string {
+export function powerCliLookupLine(
+  variable: string,
+  noun: "VM" | "VMHost",
+  names: readonly string[],
+): string {
   return `${variable} = $cluster | ${named(noun, names)}`;
 }
 
@@ -48,7 +52,7 @@ export function powerCliScript(
   summary: string,
   lines: readonly string[],
   source = DOCUMENTATION_URLS.powerCli,
-): RealSetting {
+): ChangeInstructions {
   const body = ["$ErrorActionPreference = 'Stop'", ...SELECT_NAMED, ...lines].join("\n");
   return { language: "powershell", summary, text: `& {\n${indented(body)}\n}`, source };
 }
@@ -59,7 +63,7 @@ export function powerCliSetting(
   { real }: SiteCluster,
   lines: readonly string[],
   source?: string,
-): RealSetting {
+): ChangeInstructions {
   const scope = real.datacenter === undefined ? "" : `${named("Datacenter", [real.datacenter])} |\n  `;
   return powerCliScript(summary, [`$cluster = ${scope}${named("Cluster", [real.name])}`, ...lines], source);
 }

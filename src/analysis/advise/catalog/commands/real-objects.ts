@@ -20,7 +20,7 @@ function own<T>(record: Readonly<Record<string, T>> | undefined, key: string): T
  * Looks up the real names of one cluster's objects. Imported names and names in a handwritten scenario count
  * as real, but the generated, numbered names of a group's members become placeholders.
  */
-export class RealObjects {
+export class RealNameLookup {
   readonly name: string;
   readonly datacenter: string | undefined;
   readonly #imported: RealCluster | undefined;

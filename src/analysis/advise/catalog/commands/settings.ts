@@ -3,7 +3,7 @@
  * always quoted.
  */
 import { shellWord } from "../../../../text/shell-word.ts";
-import type { RealSetting } from "../../advice.ts";
+import type { ChangeInstructions } from "../../advice.ts";
 
 export const DOCUMENTATION_URLS = {
   powerCli: "https://developer.broadcom.com/powercli/latest",
@@ -48,12 +48,12 @@ export function chainCommands(steps: readonly string[]): string {
 }
 
 /** Returns a setting that runs `steps` in a shell. `source` is the page that documents them. */
-export function shellSetting(summary: string, steps: readonly string[], source: string): RealSetting {
+export function shellSetting(summary: string, steps: readonly string[], source: string): ChangeInstructions {
   return { language: "sh", summary, text: chainCommands(steps), source };
 }
 
 /** Returns the instructions for a purchase or a procedure, which are plain text instead of a command. */
-export function procedureSetting(text: string): RealSetting {
+export function procedureSetting(text: string): ChangeInstructions {
   return { language: "text", summary: text, text, source: null };
 }
 

@@ -1,7 +1,7 @@
 /** Keeps the VMs of a redundant group on separate hosts. */
 import { patchAt } from "../../patch.ts";
-import { vmAntiAffinity, vmSpread } from "../commands/kubevirt.ts";
-import { lookUpLine, powerCliSetting, powerShellWord } from "../commands/powercli.ts";
+import { vmAntiAffinitySetting, vmSpreadSetting } from "../commands/kubevirt.ts";
+import { powerCliLookupLine, powerCliSetting, quoteForPowerShell } from "../commands/powercli.ts";
 import { proxmoxResource } from "../commands/real-objects.ts";
 import {
   DOCUMENTATION_URLS,
@@ -47,12 +47,12 @@ function ruleFor(group: SiteGroup): Pick<Proposal, "patch" | "setting" | "kind">
   switch (cluster.product) {
     case "vsphere": {
       const lines = [
-        lookUpLine(
+        powerCliLookupLine(
           "$vms",
           "VM",
           vms.map((vm) => vm.name),
         ),
-        `$name = ${powerShellWord(name)}`,
+        `$name = ${quoteForPowerShell(name)}`,
         "New-DrsRule -Cluster $cluster -Name $name -KeepTogether $false -Enabled $true -VM $vms",
       ];
       return freeHosts < 0
@@ -79,7 +79,7 @@ function ruleFor(group: SiteGroup): Pick<Proposal, "patch" | "setting" | "kind">
       };
     }
     case "kubevirt": {
-      const setting = freeHosts > 0 ? vmAntiAffinity(group) : vmSpread(group, "host");
+      const setting = freeHosts > 0 ? vmAntiAffinitySetting(group) : vmSpreadSetting(group, "host");
       return setting && { patch, setting };
     }
     case "proxmox": {

@@ -4,7 +4,7 @@ import { powerCliSetting } from "../commands/powercli.ts";
 import { proxmoxResource } from "../commands/real-objects.ts";
 import { DOCUMENTATION_URLS, sh, shellSetting } from "../commands/settings.ts";
 import type { CatalogEntry, Proposal } from "../entry.ts";
-import { managementOutage } from "../hazards.ts";
+import { managementOutageHazard } from "../hazards.ts";
 
 export const enableHa: CatalogEntry = {
   id: "enable-ha",
@@ -19,7 +19,7 @@ export const enableHa: CatalogEntry = {
       const common = {
         subject: name,
         title: `Turn on HA in ${name}`,
-        hazard: managementOutage(site, cluster),
+        hazard: managementOutageHazard(site, cluster),
       };
       if (product === "vsphere") {
         const summary = "Set-Cluster -HAEnabled $true";

@@ -1,8 +1,8 @@
 /** Makes the platform reset a hung guest automatically, so that no responder has to. */
 import { isNever } from "../../../../kernel/distributions.ts";
 import { patchAt } from "../../patch.ts";
-import { setIfAbsentCommand, TEMPLATE_SPEC } from "../commands/kubectl.ts";
-import { forEachVm } from "../commands/kubevirt.ts";
+import { setIfAbsentCommand, TEMPLATE_SPEC_POINTER } from "../commands/kubectl.ts";
+import { perVmSetting } from "../commands/kubevirt.ts";
 import { haReconfiguration, powerCliSetting } from "../commands/powercli.ts";
 import { proxmoxResource } from "../commands/real-objects.ts";
 import { DOCUMENTATION_URLS, sh, shellSetting, VM_RESTART_NOTE } from "../commands/settings.ts";
@@ -103,10 +103,10 @@ function changeFor(
   };
   return {
     patch: patchAt(path, { [`platform.${platform}.livenessProbe`]: true }),
-    setting: forEachVm(
+    setting: perVmSetting(
       "a livenessProbe",
       groups,
-      (vm) => [setIfAbsentCommand(vm, `${TEMPLATE_SPEC}/livenessProbe`, livenessProbe)],
+      (vm) => [setIfAbsentCommand(vm, `${TEMPLATE_SPEC_POINTER}/livenessProbe`, livenessProbe)],
       [
         "# Leave out VMs without the guest agent, which would keep restarting.",
         "# This fails for a VM that already has a probe, and keeps that probe.",

@@ -2,7 +2,7 @@
 import { patchAt } from "../../patch.ts";
 import { powerCliSetting } from "../commands/powercli.ts";
 import type { CatalogEntry } from "../entry.ts";
-import { managementOutage } from "../hazards.ts";
+import { managementOutageHazard } from "../hazards.ts";
 
 const COMMAND = "Set-Cluster -HAIsolationResponse PowerOff";
 
@@ -23,6 +23,6 @@ export const isolationResponse: CatalogEntry = {
         title: `Power off the VMs of isolated hosts in ${cluster.name}`,
         patch: patchAt(cluster.path, { "recovery.ha.isolation": "power-off" }),
         setting: powerCliSetting(COMMAND, cluster, [`$cluster | ${COMMAND}`]),
-        hazard: managementOutage(site, cluster),
+        hazard: managementOutageHazard(site, cluster),
       })),
 };

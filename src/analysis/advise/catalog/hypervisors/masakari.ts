@@ -2,7 +2,7 @@
 import { patchAt } from "../../patch.ts";
 import { sh, shellSetting } from "../commands/settings.ts";
 import type { CatalogEntry } from "../entry.ts";
-import { managementOutage } from "../hazards.ts";
+import { managementOutageHazard } from "../hazards.ts";
 
 const SOURCE = "https://github.com/openstack/python-masakariclient/tree/master/masakariclient/osc/v1";
 
@@ -29,6 +29,6 @@ export const masakari: CatalogEntry = {
           ],
           SOURCE,
         ),
-        hazard: managementOutage(site, cluster),
+        hazard: managementOutageHazard(site, cluster),
       })),
 };

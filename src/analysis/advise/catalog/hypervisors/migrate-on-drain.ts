@@ -1,7 +1,7 @@
 /** Makes KubeVirt live-migrate the VMs of a draining node, instead of restarting them. */
 import { patchAt } from "../../patch.ts";
 import { patchCommand } from "../commands/kubectl.ts";
-import { forEachVm } from "../commands/kubevirt.ts";
+import { perVmSetting } from "../commands/kubevirt.ts";
 import type { CatalogEntry } from "../entry.ts";
 
 export const migrateOnDrain: CatalogEntry = {
@@ -20,7 +20,7 @@ export const migrateOnDrain: CatalogEntry = {
         subject: cluster.name,
         title: `Live-migrate the VMs of ${cluster.name} during drains`,
         patch: Object.assign({}, ...groups.map(({ path }) => patchAt(path, { eviction: "migrate" }))),
-        setting: forEachVm("evictionStrategy: LiveMigrate", groups, (vm) => [
+        setting: perVmSetting("evictionStrategy: LiveMigrate", groups, (vm) => [
           patchCommand(vm, "merge", { spec: { template: { spec: { evictionStrategy: "LiveMigrate" } } } }),
         ]),
       };

@@ -1,8 +1,8 @@
 /** Deploys a medik8s NodeHealthCheck, which fences a failed KubeVirt node so that its VMs restart. */
 import { patchAt } from "../../patch.ts";
-import { nodeHealthCheck, REMEDIATIONS } from "../commands/medik8s.ts";
+import { nodeHealthCheckSetting, REMEDIATIONS } from "../commands/medik8s.ts";
 import type { CatalogEntry } from "../entry.ts";
-import { managementOutage } from "../hazards.ts";
+import { managementOutageHazard } from "../hazards.ts";
 import { POWER_OFF_WARNING } from "../kubernetes/lost-nodes.ts";
 
 export const nodeFencing: CatalogEntry = {
@@ -21,8 +21,8 @@ export const nodeFencing: CatalogEntry = {
           option: remediation.option,
           title: `Fence failed nodes of ${cluster.name} with ${remediation.words}`,
           patch: patchAt(cluster.path, { recovery: remediation.option }),
-          setting: nodeHealthCheck(cluster, remediation),
-          hazard: managementOutage(site, cluster),
+          setting: nodeHealthCheckSetting(cluster, remediation),
+          hazard: managementOutageHazard(site, cluster),
         })),
       ),
 };

@@ -4,7 +4,7 @@ import { patchAt } from "../../patch.ts";
 import { longhornPatchCommand } from "../commands/longhorn.ts";
 import { DOCUMENTATION_URLS, shellSetting } from "../commands/settings.ts";
 import type { CatalogEntry } from "../entry.ts";
-import { managementOutage } from "../hazards.ts";
+import { managementOutageHazard } from "../hazards.ts";
 import { POWER_OFF_WARNING, strandedWorkloadsIn } from "./lost-nodes.ts";
 
 const SETTING = "node-down-pod-deletion-policy";
@@ -30,6 +30,6 @@ export const longhornPodDeletion: CatalogEntry = {
           [longhornPatchCommand(cluster, SETTING, POLICY)],
           DOCUMENTATION_URLS.longhorn,
         ),
-        hazard: managementOutage(site, cluster),
+        hazard: managementOutageHazard(site, cluster),
       })),
 };

@@ -5,10 +5,10 @@
 import { patchAt } from "../../patch.ts";
 import { clusterApiSetting, MANAGEMENT_KUBECTL } from "../commands/cluster-api.ts";
 import { createCommand } from "../commands/kubectl.ts";
-import { nodeHealthCheck, REMEDIATIONS } from "../commands/medik8s.ts";
+import { nodeHealthCheckSetting, REMEDIATIONS } from "../commands/medik8s.ts";
 import { placeholderFor } from "../commands/real-objects.ts";
 import type { CatalogEntry, Proposal } from "../entry.ts";
-import { managementOutage } from "../hazards.ts";
+import { managementOutageHazard } from "../hazards.ts";
 import type { SiteGroup } from "../site.ts";
 import { POWER_OFF_WARNING, strandedWorkloadsIn } from "./lost-nodes.ts";
 
@@ -51,7 +51,7 @@ export const machineHealthCheck: CatalogEntry = {
     site.clusters.flatMap((cluster): Proposal[] => {
       const { name, path, kubernetes, below } = cluster;
       if (kubernetes === undefined || kubernetes.healthCheck) return [];
-      const shared = { subject: name, hazard: managementOutage(site, cluster) };
+      const shared = { subject: name, hazard: managementOutageHazard(site, cluster) };
       if (below !== undefined) {
         if (site.groups.some((group) => group.cluster === cluster && hasOnlyCopyOnNode(group))) return [];
         const command = createCommand(MANAGEMENT_KUBECTL, healthCheck(placeholderFor(name)));
@@ -74,7 +74,7 @@ export const machineHealthCheck: CatalogEntry = {
           ...shared,
           title: `Fence lost nodes of ${name} with medik8s, and release their pods`,
           patch: patchAt(path, { recovery: MEDIK8S }),
-          setting: nodeHealthCheck(cluster, REMEDIATIONS[1]),
+          setting: nodeHealthCheckSetting(cluster, REMEDIATIONS[1]),
         },
       ];
     }),

@@ -7,8 +7,8 @@ import {
   patchCommand,
   restartNote,
   selectorOf,
-  softSpread,
-  TEMPLATE_SPEC,
+  softSpreadConstraint,
+  TEMPLATE_SPEC_POINTER,
   workloadSetting,
   workloadTarget,
 } from "../commands/kubectl.ts";
@@ -65,8 +65,8 @@ export const podSpread: CatalogEntry = {
 };
 
 function commandFor(group: SiteGroup, topologyKey: string): string {
-  const [target, list] = [workloadTarget(group), `${TEMPLATE_SPEC}/topologySpreadConstraints`];
-  const added = [softSpread(selectorOf(group), topologyKey)];
+  const [target, list] = [workloadTarget(group), `${TEMPLATE_SPEC_POINTER}/topologySpreadConstraints`];
+  const added = [softSpreadConstraint(selectorOf(group), topologyKey)];
   if (group.imported === undefined) return createOrInsertCommand(target, list, added);
   if (group.imported.spreadKeys.length > 0) return insertCommand(target, list, added);
   // A strategic patch merges by topology key, so it also works after another step has created the list.

@@ -6,13 +6,13 @@ import {
   patchCommand,
   restartNote,
   setIfAbsentCommand,
-  TEMPLATE_SPEC,
+  TEMPLATE_SPEC_POINTER,
   workloadSetting,
   workloadTarget,
 } from "../commands/kubectl.ts";
 import { DOCUMENTATION_URLS } from "../commands/settings.ts";
 import type { CatalogEntry } from "../entry.ts";
-import { managementOutage } from "../hazards.ts";
+import { managementOutageHazard } from "../hazards.ts";
 import type { SiteGroup } from "../site.ts";
 import { isReplicable, isRestartable, mayKeepState } from "./workload-safety.ts";
 
@@ -49,7 +49,7 @@ export const tolerations: CatalogEntry = {
           [restartNote(group), commandFor(group)],
           DOCUMENTATION_URLS.kubernetes,
         ),
-        hazard: managementOutage(site, group.cluster, 3),
+        hazard: managementOutageHazard(site, group.cluster, 3),
       })),
 };
 
@@ -58,7 +58,7 @@ export const tolerations: CatalogEntry = {
  * matches, so a new one is inserted before any broader one.
  */
 function commandFor(group: SiteGroup): string {
-  const [target, list] = [workloadTarget(group), `${TEMPLATE_SPEC}/tolerations`];
+  const [target, list] = [workloadTarget(group), `${TEMPLATE_SPEC_POINTER}/tolerations`];
   if (group.imported === undefined) return createOrInsertCommand(target, list, TOLERATIONS, "0");
   const existing = group.imported.tolerations;
   if (existing.length === 0) return setIfAbsentCommand(target, list, TOLERATIONS);

@@ -1,11 +1,11 @@
 /** Proposes to spread a group of VMs over racks, rooms or sites, in the way that its platform allows. */
 import { ruleName } from "../../../../scenario/compile/rules.ts";
 import { patchAt } from "../../patch.ts";
-import { vmSpread } from "../commands/kubevirt.ts";
-import { lookUpLine, powerCliSetting, powerShellWord } from "../commands/powercli.ts";
+import { vmSpreadSetting } from "../commands/kubevirt.ts";
+import { powerCliLookupLine, powerCliSetting, quoteForPowerShell } from "../commands/powercli.ts";
 import { NEW_SERVER_NOTE, openStackCreateServerCommand, sh, shellSetting } from "../commands/settings.ts";
 import type { Proposal } from "../entry.ts";
-import type { Locations, SiteGroup, SiteView } from "../site.ts";
+import type { LocationsAtLevel, SiteGroup, SiteView } from "../site.ts";
 
 const NOVA_ZONES = "https://github.com/openstack/nova/blob/master/doc/source/admin/availability-zones.rst";
 
@@ -34,7 +34,7 @@ export function spreadProposals(site: SiteView, group: SiteGroup): Proposal[] {
  */
 function spreadOver(
   group: SiteGroup,
-  { level, places }: Locations,
+  { level, places }: LocationsAtLevel,
 ): Pick<Proposal, "patch" | "setting" | "kind"> | undefined {
   const { cluster, localName, vms, path } = group;
   // The patch also removes the initial placement (`in`), because the VMs are moved to satisfy the new rule.
@@ -43,15 +43,15 @@ function spreadOver(
     const used = places.slice(0, vms.length);
     // The script looks up all objects first, so that a missing one cannot leave a rule half created.
     const lookups = used.flatMap(({ hosts }, place) => [
-      lookUpLine(`$hosts${place}`, "VMHost", cluster.real.hostNames(hosts)),
-      lookUpLine(
+      powerCliLookupLine(`$hosts${place}`, "VMHost", cluster.real.hostNames(hosts)),
+      powerCliLookupLine(
         `$vms${place}`,
         "VM",
         vms.flatMap(({ name }, i) => (i % places.length === place ? name : [])),
       ),
     ]);
     const rules = used.flatMap(({ name }, place) => [
-      `$name = ${powerShellWord(`${localName}-${name}`)}`,
+      `$name = ${quoteForPowerShell(`${localName}-${name}`)}`,
       `$hosts = New-DrsClusterGroup -Cluster $cluster -Name "$name-hosts" -VMHost $hosts${place}`,
       `$vms = New-DrsClusterGroup -Cluster $cluster -Name "$name-vms" -VM $vms${place}`,
       'New-DrsVMHostRule -Cluster $cluster -Name "$name-rule" -VMGroup $vms -VMHostGroup $hosts -Type ShouldRunOn',
@@ -60,7 +60,7 @@ function spreadOver(
     return { patch, setting: powerCliSetting(summary, cluster, [...lookups, ...rules]) };
   }
   if (cluster.product === "kubevirt") {
-    const setting = vmSpread(group, level);
+    const setting = vmSpreadSetting(group, level);
     return setting && { patch, setting };
   }
   // An OpenStack server stays in its availability zone, even when it is evacuated. A hard anti-affinity rule
@@ -97,7 +97,7 @@ function spreadOver(
  * Returns the locations in which `group` may run, by kind. Kinds with fewer than two such locations are left
  * out.
  */
-function openLocations({ model }: SiteView, { name, cluster }: SiteGroup): Locations[] {
+function openLocations({ model }: SiteView, { name, cluster }: SiteGroup): LocationsAtLevel[] {
   const allowed = model.rules.find((rule) => rule.name === ruleName(name, "in"))?.allowed;
   const open = new Set(cluster.hostNames.filter((_, i) => allowed?.[cluster.hosts[i]] !== 0));
   return cluster.locations.flatMap(({ level, places }) => {

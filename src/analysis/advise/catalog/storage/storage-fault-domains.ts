@@ -1,12 +1,12 @@
 /** Keeps the replicas of a distributed datastore in separate racks, rooms or sites. */
-import type { RealSetting } from "../../advice.ts";
+import type { ChangeInstructions } from "../../advice.ts";
 import { patchAt } from "../../patch.ts";
 import { longhornPatchCommand } from "../commands/longhorn.ts";
 import { labelCommands, ZONE_KEY } from "../commands/node-labels.ts";
-import { lookUpLine, powerCliSetting, powerShellWord } from "../commands/powercli.ts";
+import { powerCliLookupLine, powerCliSetting, quoteForPowerShell } from "../commands/powercli.ts";
 import { DOCUMENTATION_URLS, shellSetting } from "../commands/settings.ts";
 import type { CatalogEntry } from "../entry.ts";
-import { type Locations, type SiteCluster, withoutClusterPrefix } from "../site.ts";
+import { type LocationsAtLevel, type SiteCluster, withoutClusterPrefix } from "../site.ts";
 
 const CRUSH = "https://github.com/ceph/ceph/blob/main/doc/rados/operations/crush-map.rst";
 
@@ -41,14 +41,16 @@ export const storageFaultDomains: CatalogEntry = {
 function settingFor(
   product: string,
   cluster: SiteCluster,
-  { level, places }: Locations,
-): RealSetting | undefined {
+  { level, places }: LocationsAtLevel,
+): ChangeInstructions | undefined {
   switch (product) {
     case "vsan":
       return powerCliSetting(`New-VsanFaultDomain for each ${level}`, cluster, [
-        ...places.map(({ hosts }, i) => lookUpLine(`$hosts${i}`, "VMHost", cluster.real.hostNames(hosts))),
+        ...places.map(({ hosts }, i) =>
+          powerCliLookupLine(`$hosts${i}`, "VMHost", cluster.real.hostNames(hosts)),
+        ),
         ...places.map(
-          ({ name }, i) => `New-VsanFaultDomain -Name ${powerShellWord(name)} -VMHost $hosts${i}`,
+          ({ name }, i) => `New-VsanFaultDomain -Name ${quoteForPowerShell(name)} -VMHost $hosts${i}`,
         ),
       ]);
     case "ceph": {

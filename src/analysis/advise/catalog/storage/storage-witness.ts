@@ -1,10 +1,10 @@
 /** Adds a witness at a third site to storage that spans two. */
-import type { RealSetting } from "../../advice.ts";
+import type { ChangeInstructions } from "../../advice.ts";
 import { patchAt } from "../../patch.ts";
 import { DOCUMENTATION_URLS, procedureSetting, sh, shellSetting } from "../commands/settings.ts";
 import type { CatalogEntry } from "../entry.ts";
 import { thirdLocation } from "../patches/third-location.ts";
-import { type Locations, type SiteCluster, withoutClusterPrefix } from "../site.ts";
+import { type LocationsAtLevel, type SiteCluster, withoutClusterPrefix } from "../site.ts";
 
 const STRETCH_MODE = "https://github.com/ceph/ceph/blob/main/doc/rados/operations/stretch-mode.rst";
 
@@ -56,8 +56,8 @@ export const storageWitness: CatalogEntry = {
 function settingFor(
   product: string,
   { real }: SiteCluster,
-  { places: [first, second] }: Locations,
-): RealSetting {
+  { places: [first, second] }: LocationsAtLevel,
+): ChangeInstructions {
   if (product === "vsan") {
     const lines = [
       sh`govc cluster.stretch -witness WITNESS_HOST -preferred-fault-domain=${first.name}`,

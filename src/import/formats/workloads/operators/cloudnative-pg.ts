@@ -1,23 +1,23 @@
 /** Reads the databases and poolers of CloudNativePG (api/v1/cluster_types.go). */
 
 import { z } from "zod";
-import { AUTOMATIC_FAILOVER, MANAGERS } from "../../../../catalog/failover.ts";
+import { AUTOMATIC_FAILOVER, FAILOVER_MANAGER_DEFAULTS } from "../../../../catalog/failover.ts";
 import type { SourcedDefault } from "../../../../catalog/sourced-default.ts";
 import type { RawMap } from "../../../../scenario/paths.ts";
-import { AMOUNT } from "../../kubernetes.ts";
+import { RESOURCE_QUANTITY } from "../../kubernetes.ts";
 import { HOSTNAME_LABEL } from "../../kubernetes-selectors.ts";
 import {
   CLAIM,
-  flag,
   METADATA,
   missingOrNull,
   NODE_AFFINITY,
+  optionalBoolean,
   optionalCount,
+  optionalText,
   POD_AFFINITY,
   POD_SPEC,
-  text,
 } from "../schemas.ts";
-import { databaseDefinition, type Operator, podAntiAffinityOver } from "./operator.ts";
+import { databaseDefinition, type OperatorReader, podAntiAffinityOver } from "./operator.ts";
 
 const HIBERNATION = "cnpg.io/hibernation";
 
@@ -27,28 +27,36 @@ const CLUSTER = z.object({
   }),
   spec: POD_SPEC.pick({ resources: true, priorityClassName: true, topologySpreadConstraints: true }).extend({
     instances: optionalCount,
-    enablePDB: flag,
+    enablePDB: optionalBoolean,
     minSyncReplicas: optionalCount,
     maxSyncReplicas: optionalCount,
     failoverDelay: optionalCount,
     livenessProbeTimeout: optionalCount,
     probes: missingOrNull(
       z.object({
-        liveness: missingOrNull(z.object({ isolationCheck: missingOrNull(z.object({ enabled: flag })) })),
+        liveness: missingOrNull(
+          z.object({ isolationCheck: missingOrNull(z.object({ enabled: optionalBoolean })) }),
+        ),
       }),
     ),
     postgresql: missingOrNull(
-      z.object({ synchronous: missingOrNull(z.object({ number: optionalCount, dataDurability: text })) }),
+      z.object({
+        synchronous: missingOrNull(z.object({ number: optionalCount, dataDurability: optionalText })),
+      }),
     ),
     storage: missingOrNull(
-      z.object({ size: missingOrNull(AMOUNT), storageClass: text, pvcTemplate: CLAIM.shape.spec }),
+      z.object({
+        size: missingOrNull(RESOURCE_QUANTITY),
+        storageClass: optionalText,
+        pvcTemplate: CLAIM.shape.spec,
+      }),
     ),
     affinity: missingOrNull(
       POD_SPEC.pick({ nodeSelector: true, tolerations: true }).extend({
         nodeAffinity: NODE_AFFINITY,
-        enablePodAntiAffinity: flag,
-        podAntiAffinityType: text,
-        topologyKey: text,
+        enablePodAntiAffinity: optionalBoolean,
+        podAntiAffinityType: optionalText,
+        topologyKey: optionalText,
         additionalPodAntiAffinity: POD_AFFINITY,
         additionalPodAffinity: POD_AFFINITY,
       }),
@@ -61,7 +69,7 @@ function failoverOf({
   livenessProbeTimeout,
   probes,
 }: z.infer<typeof CLUSTER>["spec"]): RawMap {
-  const defaults = { ...AUTOMATIC_FAILOVER, ...MANAGERS["cloudnative-pg"] };
+  const defaults = { ...AUTOMATIC_FAILOVER, ...FAILOVER_MANAGER_DEFAULTS["cloudnative-pg"] };
   const delayed = (key: string): string | undefined =>
     failoverDelay
       ? String((defaults[key] as SourcedDefault).value).replace(/\d+/g, (seconds) =>
@@ -79,7 +87,7 @@ function failoverOf({
   };
 }
 
-export const cloudNativePg: Operator = {
+export const cloudNativePg: OperatorReader = {
   kinds: { Cluster: /^postgresql\.cnpg\.io\// },
   irrelevant: `description bootstrap backup plugins externalClusters certificates monitoring managed superuserSecret
     enableSuperuserAccess imageCatalogRef inheritedMetadata serviceAccountTemplate seccompProfile podSecurityContext postgresUID postgresGID

@@ -5,16 +5,16 @@ import { sumBy } from "../../../../statistics/sum.ts";
 import { optionalList } from "../../kubernetes.ts";
 import { HOSTNAME_LABEL } from "../../kubernetes-selectors.ts";
 import {
-  BUDGET,
   CLAIM,
+  DISRUPTION_BUDGET,
   METADATA,
   missingOrNull,
   optionalCount,
+  optionalText,
   POD_SPEC,
   RESOURCES,
-  text,
 } from "../schemas.ts";
-import { type Operator, podAntiAffinityOver, selectorFor, ZONE_KEY } from "./operator.ts";
+import { type OperatorReader, podAntiAffinityOver, selectorFor, ZONE_KEY } from "./operator.ts";
 import { replicatedDataNeed } from "./racks.ts";
 
 const ROLES = missingOrNull(z.union([z.array(z.string()), z.string()]));
@@ -29,7 +29,7 @@ const NODE_SET = z.object({
       node: missingOrNull(z.object({ roles: ROLES })),
     }),
   ),
-  zoneAwareness: missingOrNull(z.object({ topologyKey: text })),
+  zoneAwareness: missingOrNull(z.object({ topologyKey: optionalText })),
   podTemplate: missingOrNull(z.object({ spec: missingOrNull(POD_SPEC) })),
   volumeClaimTemplates: optionalList(CLAIM.pick({ spec: true })),
 });
@@ -38,7 +38,7 @@ const ELASTICSEARCH = z.object({
   spec: z.object({
     nodeSets: optionalList(NODE_SET),
     podDisruptionBudget: missingOrNull(
-      z.object({ metadata: missingOrNull(z.object({})), spec: missingOrNull(BUDGET.shape.spec) }),
+      z.object({ metadata: missingOrNull(z.object({})), spec: missingOrNull(DISRUPTION_BUDGET.shape.spec) }),
     ),
   }),
 });
@@ -49,7 +49,7 @@ const [CLUSTER, MASTER, DATA] = ["cluster-name", "node-master", "node-data"].map
 /** ECK gives a node 2 GiB of memory and a volume of 1 GiB by default. */
 const DEFAULT_RESOURCES = RESOURCES.parse({ requests: { memory: "2Gi" } });
 
-export const elastic: Operator = {
+export const elastic: OperatorReader = {
   kinds: { Elasticsearch: /^elasticsearch\.k8s\.elastic\.co\// },
   irrelevant:
     "http transport auth secureSettings monitoring volumeClaimDeletePolicy updateStrategy config.node.store* config.xpack*",

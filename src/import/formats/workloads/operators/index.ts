@@ -2,12 +2,12 @@
 import { cloudNativePg } from "./cloudnative-pg.ts";
 import { elastic } from "./elastic.ts";
 import { keycloak } from "./keycloak.ts";
-import type { Operator } from "./operator.ts";
+import type { OperatorReader } from "./operator.ts";
 import { prometheusOperator } from "./prometheus.ts";
 import { strimzi } from "./strimzi.ts";
 import { zalando } from "./zalando.ts";
 
-export const OPERATORS: readonly Operator[] = [
+export const OPERATORS: readonly OperatorReader[] = [
   cloudNativePg,
   zalando,
   strimzi,

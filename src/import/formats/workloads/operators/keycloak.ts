@@ -1,16 +1,16 @@
 /** Reads the servers of the Keycloak operator, each of which has a database and by default an Ingress. */
 import { z } from "zod";
 import {
-  flag,
   METADATA,
   missingOrNull,
+  optionalBoolean,
   optionalCount,
+  optionalText,
   POD_SPEC,
   RESOURCES,
-  text,
   textOrEmpty,
 } from "../schemas.ts";
-import type { Operator } from "./operator.ts";
+import type { OperatorReader } from "./operator.ts";
 
 const KEYCLOAK = z.object({
   metadata: METADATA,
@@ -22,7 +22,7 @@ const KEYCLOAK = z.object({
       z.object({ podTemplate: missingOrNull(z.object({ spec: missingOrNull(POD_SPEC) })) }),
     ),
     db: missingOrNull(z.object({ url: textOrEmpty, host: textOrEmpty })),
-    ingress: missingOrNull(z.object({ enabled: flag, className: text })),
+    ingress: missingOrNull(z.object({ enabled: optionalBoolean, className: optionalText })),
   }),
 });
 
@@ -33,7 +33,7 @@ function statedFields(spec: object = {}): object {
   return Object.fromEntries(Object.entries(spec).filter(([, value]) => Object.keys(value ?? {}).length > 0));
 }
 
-export const keycloak: Operator = {
+export const keycloak: OperatorReader = {
   kinds: { Keycloak: /^k8s\.keycloak\.org\// },
   irrelevant: `hostname http httpManagement proxy features additionalOptions bootstrapAdmin truststores tracing transaction
     startOptimized networkPolicy serviceMonitor tlsSecret db.*`,

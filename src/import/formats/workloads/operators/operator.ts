@@ -4,7 +4,7 @@
  */
 
 import type { z } from "zod";
-import { MANAGER_POLICIES } from "../../../../catalog/failover.ts";
+import { FAILOVER_MANAGER_POLICIES } from "../../../../catalog/failover.ts";
 import type { FailoverManager } from "../../../../model/service-data.ts";
 import type { InventoryService, ServiceDefinition } from "../../../applications.ts";
 import { INGRESS, type IngressManifest, SERVICE, type ServiceManifest } from "../network-schemas.ts";
@@ -23,7 +23,7 @@ import {
 export const ZONE_KEY = "topology.kubernetes.io/zone";
 
 /** The reader of one Kubernetes operator's custom resources. */
-export interface Operator {
+export interface OperatorReader {
   /** Maps each kind of custom resource that `read` parses to a pattern for its API group. */
   readonly kinds: Readonly<Record<string, RegExp>>;
   readonly read: (read: ObjectReader) => OperatedPods[];
@@ -100,7 +100,7 @@ export interface OperatedPods extends NonNullable<WorkloadManifest["operated"]> 
 }
 
 /** Returns the StatefulSet that represents a set of pods that an operator runs. */
-export function workloadOf(pods: OperatedPods): WorkloadManifest {
+export function statefulSetOf(pods: OperatedPods): WorkloadManifest {
   const {
     metadata,
     replicas,
@@ -173,8 +173,9 @@ export function selectorFor(matchLabels: PodLabels): NonNullable<BudgetManifest[
 export function databaseDefinition(
   manager: FailoverManager,
   roleKey: string,
-): Omit<NonNullable<Operator["cluster"]>, "nameOf"> {
-  const hasRole = (count: number): boolean => count > 1 || !MANAGER_POLICIES[manager].stopsOnlyIfIsolated;
+): Omit<NonNullable<OperatorReader["cluster"]>, "nameOf"> {
+  const hasRole = (count: number): boolean =>
+    count > 1 || !FAILOVER_MANAGER_POLICIES[manager].stopsOnlyIfIsolated;
   return {
     needs: ([{ count }]) =>
       count > 1

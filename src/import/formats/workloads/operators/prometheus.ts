@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { LENIENT_LABELS } from "../../kubernetes.ts";
 import { CLAIM, METADATA, missingOrNull, optionalCount, POD_SPEC, RESOURCES } from "../schemas.ts";
-import type { Operator } from "./operator.ts";
+import type { OperatorReader } from "./operator.ts";
 
 const SERVER = z.object({
   metadata: METADATA,
@@ -19,7 +19,7 @@ const ALERTMANAGER_RESOURCES = RESOURCES.parse({ requests: { memory: "200Mi" } }
 
 const GROUP = /^monitoring\.coreos\.com\//;
 
-export const prometheusOperator: Operator = {
+export const prometheusOperator: OperatorReader = {
   kinds: { Prometheus: GROUP, Alertmanager: GROUP },
   irrelevant: `*Selector alerting external* retention* scrape* evaluationInterval enable* enforced* additional* remote* routePrefix
     portName listenLocal secrets configMaps configSecret alertmanagerConfig* walCompression tsdb web query* rules volumeMounts paused`,

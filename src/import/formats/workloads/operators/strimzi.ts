@@ -1,21 +1,21 @@
 /** Reads the Kafka clusters of Strimzi, with node pools or with ZooKeeper. */
 import { z } from "zod";
 import { sumBy } from "../../../../statistics/sum.ts";
-import { AMOUNT, optionalList } from "../../kubernetes.ts";
+import { optionalList, RESOURCE_QUANTITY } from "../../kubernetes.ts";
 import { finderByName } from "../objects.ts";
 import {
   LABELED_METADATA,
   METADATA,
   missingOrNull,
   optionalCount,
+  optionalText,
   POD_SPEC,
   RESOURCES,
-  text,
 } from "../schemas.ts";
-import { type OperatedPods, type Operator, selectorFor } from "./operator.ts";
+import { type OperatedPods, type OperatorReader, selectorFor } from "./operator.ts";
 import { replicatedDataNeed } from "./racks.ts";
 
-const DISK = z.object({ type: text, size: missingOrNull(AMOUNT), class: text });
+const DISK = z.object({ type: optionalText, size: missingOrNull(RESOURCE_QUANTITY), class: optionalText });
 const NODES = z.object({
   replicas: optionalCount,
   roles: optionalList(z.string()),
@@ -27,7 +27,7 @@ const NODES = z.object({
       podDisruptionBudget: missingOrNull(z.object({ maxUnavailable: optionalCount })),
     }),
   ),
-  rack: missingOrNull(z.object({ topologyKey: text })),
+  rack: missingOrNull(z.object({ topologyKey: optionalText })),
   config: missingOrNull(
     z.object({
       "default.replication.factor": missingOrNull(z.coerce.number()),
@@ -102,7 +102,7 @@ function podsOf(
   };
 }
 
-export const strimzi: Operator = {
+export const strimzi: OperatorReader = {
   kinds: { Kafka: /^kafka\.strimzi\.io\//, KafkaNodePool: /^kafka\.strimzi\.io\// },
   irrelevant: `listeners authorization metadataVersion metricsConfig jvmOptions jmxOptions quotas entityOperator kafkaExporter
     cruiseControl clusterCa clientsCa deleteClaim kraftMetadata volumes.id config.log.* config.num.* config.auto.* config.compression.type

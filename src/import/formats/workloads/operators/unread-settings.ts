@@ -6,7 +6,7 @@ import { textOf } from "../../../../text/json/values.ts";
 import { addUnreadFields } from "../../../files/unread-fields.ts";
 import { addNote } from "../../../notes/add.ts";
 import type { WorkloadNotes } from "../objects.ts";
-import type { Operator } from "./operator.ts";
+import type { OperatorReader } from "./operator.ts";
 
 /** The fields that are irrelevant wherever they occur. */
 const IRRELEVANT = `metadata annotations labels image imageName imagePullPolicy imagePullSecrets version env envFrom
@@ -14,7 +14,7 @@ const IRRELEVANT = `metadata annotations labels image imageName imagePullPolicy 
   apiVersion kind status protocol subPath emptyDir volumeMode ephemeral-storage`;
 
 export function noteUnreadSettings(
-  { irrelevant }: Operator,
+  { irrelevant }: OperatorReader,
   resource: RawMap,
   schema: z.ZodType,
   notes: WorkloadNotes,

@@ -1,14 +1,22 @@
 /** Reads the Patroni clusters of Zalando's Postgres operator, which by default sets no anti-affinity. */
 import { z } from "zod";
-import { AMOUNT } from "../../kubernetes.ts";
-import { flag, METADATA, missingOrNull, NODE_AFFINITY, optionalCount, POD_SPEC, text } from "../schemas.ts";
-import { databaseDefinition, type OperatedPods, type Operator } from "./operator.ts";
+import { RESOURCE_QUANTITY } from "../../kubernetes.ts";
+import {
+  METADATA,
+  missingOrNull,
+  NODE_AFFINITY,
+  optionalBoolean,
+  optionalCount,
+  optionalText,
+  POD_SPEC,
+} from "../schemas.ts";
+import { databaseDefinition, type OperatedPods, type OperatorReader } from "./operator.ts";
 
 const PATRONI = z.object({
-  synchronous_mode: flag,
-  synchronous_mode_strict: flag,
+  synchronous_mode: optionalBoolean,
+  synchronous_mode_strict: optionalBoolean,
   synchronous_node_count: optionalCount,
-  failsafe_mode: flag,
+  failsafe_mode: optionalBoolean,
   ttl: optionalCount,
   loop_wait: optionalCount,
   retry_timeout: optionalCount,
@@ -19,8 +27,8 @@ const POSTGRESQL = z.object({
   spec: POD_SPEC.pick({ resources: true, tolerations: true, topologySpreadConstraints: true }).extend({
     numberOfInstances: optionalCount,
     nodeAffinity: NODE_AFFINITY,
-    podPriorityClassName: text,
-    volume: missingOrNull(z.object({ size: missingOrNull(AMOUNT), storageClass: text })),
+    podPriorityClassName: optionalText,
+    volume: missingOrNull(z.object({ size: missingOrNull(RESOURCE_QUANTITY), storageClass: optionalText })),
     patroni: missingOrNull(PATRONI),
   }),
 });
@@ -43,7 +51,7 @@ function patroniSettings(patroni: z.infer<typeof PATRONI>): Partial<OperatedPods
   };
 }
 
-export const zalando: Operator = {
+export const zalando: OperatorReader = {
   kinds: { postgresql: /^acid\.zalan\.do\// },
   irrelevant: `teamId users* databases preparedDatabases postgresql dockerImage spilo* tls clone streams *Annotations
     allowedSourceRanges enable*LoadBalancer enableShmVolume *ogicalBackup* initdb pg_hba slots iops throughput`,

@@ -3,13 +3,13 @@
  * registry or a Secret.
  */
 import { grouped } from "../../../../text/format/grouped.ts";
-import { type InventoryCall, type InventoryService, withCallees } from "../../../applications.ts";
+import { type InventoryCall, type InventoryService, withRequiredCallees } from "../../../applications.ts";
 import { podLabelsOf } from "../objects.ts";
 import { carriesRequests } from "../software.ts";
 import { addEntryCalls, type ProposedEntry } from "./entries.ts";
 import { hasStoreImage } from "./products.ts";
 import { canStoreTelemetry, isTelemetry } from "./purposes.ts";
-import { CALLS_MAX, type GraphWorkload, type ServiceGraph } from "./service-graph.ts";
+import { CALLEES_PER_CALLER_MAX, type GraphWorkload, type ServiceGraph } from "./service-graph.ts";
 
 /**
  * The most calls that are assumed in one cluster. More could make the imported scenario exceed the size
@@ -45,10 +45,10 @@ export function hasApplicationBackend(graph: ServiceGraph, { backends }: Propose
  * Returns a predicate that tests whether `callers` require a service, directly or indirectly. A service also
  * counts as required if all its workloads belong to other required services.
  */
-export function requiredServiceTest(
+export function requiredServicePredicate(
   callers: readonly InventoryService[],
 ): (service: InventoryService) => boolean {
-  const reached = new Set([...withCallees(callers)].flatMap(({ members }) => members));
+  const reached = new Set([...withRequiredCallees(callers)].flatMap(({ members }) => members));
   return ({ members }) => members.every((id) => reached.has(id));
 }
 
@@ -61,7 +61,7 @@ export function addAssumedCalls(
   entries: readonly ProposedEntry[],
   webhooks: ReadonlySet<InventoryService>,
 ): void {
-  const isReached = requiredServiceTest(entries.map(({ service }) => service));
+  const isReached = requiredServicePredicate(entries.map(({ service }) => service));
   const ofTelemetry = new Set(
     graph.backends.services.flatMap((caller) => {
       const isMonitoring = caller.members.length > 0 && isTelemetry(graph.workloadOf(caller));
@@ -90,7 +90,7 @@ export function addAssumedCalls(
     if (same.length > 1 && inNamespace.has(namespace)) assignApplications(same, published);
   const calleesOf = ({ backends }: ProposedEntry): [InventoryService, string][] => {
     const sources = new Map<InventoryService, string>();
-    for (const caller of withCallees(backends)) {
+    for (const caller of withRequiredCallees(backends)) {
       const own = graph.workloadOf(caller);
       const [release, isBackend] = [helmReleaseOf(own), backends.includes(caller)];
       const hidesSettings = mayHideAddresses(own);
@@ -110,10 +110,11 @@ export function addAssumedCalls(
         if (!a || !b || a === b) sources.set(service, "same release");
       }
     }
-    return [...sources].slice(0, CALLS_MAX);
+    return [...sources].slice(0, CALLEES_PER_CALLER_MAX);
   };
   const [found, narrowers] = [entries.map(calleesOf), graph.targets(carriesRequests)];
-  const most = found.flat().length > ASSUMED_MAX ? Math.ceil(ASSUMED_MAX / entries.length) : CALLS_MAX;
+  const most =
+    found.flat().length > ASSUMED_MAX ? Math.ceil(ASSUMED_MAX / entries.length) : CALLEES_PER_CALLER_MAX;
   entries.forEach(({ service }, i) => {
     const calls = found[i]
       .slice(0, most)
@@ -151,7 +152,7 @@ function assignApplications(
     const release = helmReleaseOf(workload);
     const mayBeHidden = workload.purpose === "store" && !published.has(release ?? "");
     const others = release === undefined ? all : mayBeHidden ? hiding : [];
-    service.applications = [...new Set([nameOf(workload), ...others])].slice(0, CALLS_MAX);
+    service.applications = [...new Set([nameOf(workload), ...others])].slice(0, CALLEES_PER_CALLER_MAX);
   }
 }
 

@@ -13,12 +13,12 @@ import { narrowCandidates } from "../../narrowed.ts";
 import type { RunningWorkload } from "../controllers.ts";
 import type { ServiceManifest } from "../network-schemas.ts";
 import {
+  addNoteOnObjects,
   finderByName,
-  imageOf,
-  keyOf,
+  mainImageOf,
   type NamedObject,
+  namespacedKeyOf,
   namespaceOf,
-  noteOn,
   podLabelsOf,
   replicasOf,
   type WorkloadNotes,
@@ -77,8 +77,10 @@ export class Backends {
             }
           : [];
       });
-      const promoter = index.workloads.findIndex((workload) => cluster?.promotedBy?.test(imageOf(workload)));
-      for (const [, same] of grouped(members, ({ metadata }) => keyOf(metadata))) {
+      const promoter = index.workloads.findIndex((workload) =>
+        cluster?.promotedBy?.test(mainImageOf(workload)),
+      );
+      for (const [, same] of grouped(members, ({ metadata }) => namespacedKeyOf(metadata))) {
         const ids = same.map(({ id }) => id);
         const [{ metadata }] = same;
         const define = cluster?.define(same, {
@@ -95,7 +97,7 @@ export class Backends {
         if (promoter >= 0) for (const id of ids) this.creators.set(id, promoter);
         this.clusters.add(service);
         for (const id of ids) this.#ofWorkload[id] = service;
-        noteOn(notes, "operator-needs", [same[0]], {
+        addNoteOnObjects(notes, "operator-needs", [same[0]], {
           details: { needs: cluster?.needs(same) },
           services: [service],
         });
@@ -215,9 +217,9 @@ export class Backends {
       quorumGuess: votes ? evidence.find((each) => each?.guess)?.guess : undefined,
       define: ({ podsOf }) => ({ needs: `${needed} of ${podsOf(ids)}` }),
     });
-    if (votes) noteOn(this.#notes, "assumed-quorums", [object], { services: [service] });
+    if (votes) addNoteOnObjects(this.#notes, "assumed-quorums", [object], { services: [service] });
     else if (count > 2 && workloads.every(({ kind, operated }) => kind === "StatefulSet" && !operated))
-      noteOn(this.#notes, "unknown-replication", [object], { services: [service] });
+      addNoteOnObjects(this.#notes, "unknown-replication", [object], { services: [service] });
     return service;
   }
 }

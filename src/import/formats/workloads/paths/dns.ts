@@ -1,5 +1,5 @@
 /** Finds the cluster's DNS, and the services that need it. */
-import { type InventoryService, withCallees } from "../../../applications.ts";
+import { type InventoryService, withRequiredCallees } from "../../../applications.ts";
 import type { WorkloadIndex } from "../workload-index.ts";
 import { isClusterDns } from "./products.ts";
 import type { ServiceGraph } from "./service-graph.ts";
@@ -24,7 +24,7 @@ export function addInternalDnsCalls(
 ): void {
   const dns = clusterDnsOf(graph, index);
   if (dns === undefined) return;
-  const spared = withCallees([dns, ...webhooks]);
+  const spared = withRequiredCallees([dns, ...webhooks]);
   for (const { members, calls } of graph.backends.services.filter((each) => !spared.has(each))) {
     const isOther = (callee: InventoryService): boolean => !callee.members.some((id) => members.includes(id));
     if ([...calls].some(([callee, { need }]) => need !== "optional" && isOther(callee)))

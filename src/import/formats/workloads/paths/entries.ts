@@ -1,10 +1,10 @@
 /** Proposes a service for each entry point, and decides which of them lead to applications. */
 
 import { grouped } from "../../../../text/format/grouped.ts";
-import { type InventoryCall, type InventoryService, withCallees } from "../../../applications.ts";
+import { type InventoryCall, type InventoryService, withRequiredCallees } from "../../../applications.ts";
 import { addGeneralNote, addNote } from "../../../notes/add.ts";
 import type { Manifests } from "../manifests.ts";
-import { type NamedObject, noteOn, type WorkloadNotes } from "../objects.ts";
+import { addNoteOnObjects, type NamedObject, type WorkloadNotes } from "../objects.ts";
 import type { WorkloadIndex } from "../workload-index.ts";
 import { clusterDnsOf } from "./dns.ts";
 import { type EntryPoint, entryPointsOf } from "./entry-points.ts";
@@ -32,7 +32,8 @@ export function addEntryPoints(
   const entries = entryPointsOf(manifests, index).flatMap((point) => {
     const { metadata, suffix, controller, namesLast } = point;
     const backends = point.backends.flatMap((backend) => graph.serviceOf(backend) ?? []);
-    if (backends.length < Math.max(1, point.backends.length)) noteOn(notes, "missing-backends", [point]);
+    if (backends.length < Math.max(1, point.backends.length))
+      addNoteOnObjects(notes, "missing-backends", [point]);
     if (backends.length === 0) return [];
     const front = controller && graph.backends.of(controller.workloads, called("ingress-controller"));
     const calls = new Map<InventoryService, InventoryCall>();
@@ -106,7 +107,9 @@ export function addAuthentication(
   const lacking = entries
     .filter((entry) => {
       const passed =
-        policies.length === 0 ? [] : [...withCallees([entry.service])].flatMap(({ members }) => members);
+        policies.length === 0
+          ? []
+          : [...withRequiredCallees([entry.service])].flatMap(({ members }) => members);
       const guards = policies.filter(({ guarded }) => passed.some((id) => guarded.has(id)));
       const found = [...(entry.point.authServers ?? []), ...guards].map((server) => serversAt(server, entry));
       addEntryCalls(
@@ -135,7 +138,9 @@ export function keepApplicationEntries(
     const hasOwnRoutes =
       /kong|apisix|traefik/.test(programOf(manifest)) &&
       mentions.some(({ isWholesale }) => isWholesale) &&
-      [...withCallees([backend])].some((callee) => graph.workloadOf(callee).purpose === "application");
+      [...withRequiredCallees([backend])].some(
+        (callee) => graph.workloadOf(callee).purpose === "application",
+      );
     return fronts.has(backend) || (isIngressController(manifest) && !hasOwnRoutes);
   };
   const routes = entries.filter(({ point, backends }) => point.controller || !backends.every(isRouter));

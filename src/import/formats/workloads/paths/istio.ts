@@ -5,7 +5,7 @@ import { LENIENT_LABELS, optionalList } from "../../kubernetes.ts";
 import { exactLabelRequirements } from "../../kubernetes-selectors.ts";
 import { CONFIG_MAP } from "../network-schemas.ts";
 import { finderByName, type NamedObject, namespaceOf, type ObjectReader } from "../objects.ts";
-import { METADATA, missingOrNull, type ObjectIdentity, text, textOrEmpty } from "../schemas.ts";
+import { METADATA, missingOrNull, type ObjectIdentity, optionalText, textOrEmpty } from "../schemas.ts";
 import { ALL_NAMESPACES, type WorkloadIndex } from "../workload-index.ts";
 import { servicesNamedBy } from "./addresses.ts";
 import type { AuthServer } from "./traefik.ts";
@@ -33,7 +33,7 @@ const POLICY = z.object({
   metadata: METADATA,
   spec: missingOrNull(
     z.object({
-      action: text,
+      action: optionalText,
       provider: missingOrNull(z.object({ name: textOrEmpty })),
       selector: missingOrNull(z.object({ matchLabels: LENIENT_LABELS })),
     }),

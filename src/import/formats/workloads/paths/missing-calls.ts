@@ -3,13 +3,13 @@
  */
 
 import { grouped } from "../../../../text/format/grouped.ts";
-import { type InventoryService, isEntryPoint, withCallees } from "../../../applications.ts";
+import { type InventoryService, isEntryPoint, withRequiredCallees } from "../../../applications.ts";
 import { addNote } from "../../../notes/add.ts";
-import { type NamedObject, noteOn, type WorkloadNotes } from "../objects.ts";
+import { addNoteOnObjects, type NamedObject, type WorkloadNotes } from "../objects.ts";
 import { carriesRequests } from "../software.ts";
-import { helmReleaseOf, possibleCallees, requiredServiceTest } from "./assumed-calls.ts";
+import { helmReleaseOf, possibleCallees, requiredServicePredicate } from "./assumed-calls.ts";
 import { hasStoreImage } from "./products.ts";
-import { CALLS_MAX, type GraphWorkload, type ServiceGraph } from "./service-graph.ts";
+import { CALLEES_PER_CALLER_MAX, type GraphWorkload, type ServiceGraph } from "./service-graph.ts";
 
 export function noteMissingCalls(
   graph: ServiceGraph,
@@ -22,25 +22,28 @@ export function noteMissingCalls(
   for (const [isEntry, callers] of grouped(callersWith("assumed"), isEntryPoint))
     addNote(notes, isEntry ? "assumed-calls" : "gateway-routes", callers, { services: callers });
   addNote(notes, "optional-telemetry", callersWith("optional"), { services: callersWith("optional") });
-  noteOn(notes, "services-without-pods", [...graph.unserved.keys()], {
+  addNoteOnObjects(notes, "services-without-pods", [...graph.unserved.keys()], {
     concerns: [...graph.unserved.values()].flatMap((callers) => [...callers]),
   });
-  const reached = withCallees(entries.length > 0 ? entries : services);
+  const reached = withRequiredCallees(entries.length > 0 ? entries : services);
   const lacking = (applies: (workload: GraphWorkload) => boolean): CallersWithGap[] =>
     callersWithGap(graph, reached, applies);
   for (const { manifests, ...options } of lacking(({ usesSecret }) => usesSecret))
-    noteOn(notes, "settings-in-secrets", manifests, options);
+    addNoteOnObjects(notes, "settings-in-secrets", manifests, options);
   for (const { manifests, ...options } of lacking(({ lacksConfigMap }) => lacksConfigMap))
-    noteOn(notes, "missing-configmaps", manifests, options);
+    addNoteOnObjects(notes, "missing-configmaps", manifests, options);
   for (const { manifests, ...options } of lacking(({ usesOutsideStore }) => usesOutsideStore))
-    noteOn(notes, "outside-stores", manifests, options);
+    addNoteOnObjects(notes, "outside-stores", manifests, options);
   for (const { manifests, ...options } of lacking(({ isDirectory }) => isDirectory))
-    noteOn(notes, "too-many-addresses", manifests, { ...options, details: { limit: CALLS_MAX } });
+    addNoteOnObjects(notes, "too-many-addresses", manifests, {
+      ...options,
+      details: { limit: CALLEES_PER_CALLER_MAX },
+    });
   noteUncalled(graph, entries, notes);
   noteWorkers(graph, entries, notes);
   // Calls are assumed only from entry points. Applications in a namespace that no entry point reaches may
   // call each other unseen, so the user gets a note about them.
-  const required = withCallees(entries);
+  const required = withRequiredCallees(entries);
   const outside = grouped(possibleCallees(graph), ({ namespace }) => namespace)
     .flatMap(([, same]) => (same.length > 1 && !same.some((each) => required.has(each)) ? same : []))
     .filter((service) => graph.workloadOf(service).purpose === "application");
@@ -89,7 +92,7 @@ function noteUncalled(graph: ServiceGraph, entries: readonly InventoryService[],
   const isStore = (service: InventoryService): boolean =>
     service.members.length > 0 && !service.role && graph.workloadOf(service).purpose === "store";
   const { services } = graph.backends;
-  const isReached = requiredServiceTest(
+  const isReached = requiredServicePredicate(
     entries.length > 0 ? entries : services.flatMap(({ calls }) => [...calls.keys()]),
   );
   const unreached = services.filter((service) => isStore(service) && !isReached(service));
@@ -108,7 +111,7 @@ function noteUncalled(graph: ServiceGraph, entries: readonly InventoryService[],
   );
   const uncalled = new Set<InventoryService>();
   const affects = entries.filter((entry) => {
-    const isRequired = requiredServiceTest([entry]);
+    const isRequired = requiredServicePredicate([entry]);
     const others = (nearby.get(entry.namespace) ?? []).filter((service) => !isRequired(service));
     for (const service of others) uncalled.add(service);
     return others.length > 0;
@@ -141,7 +144,7 @@ function noteWorkers(graph: ServiceGraph, entries: readonly InventoryService[], 
   const withWorkers = new Set(workers.map(keyOf));
   const siblings = served.filter((service) => withWorkers.has(keyOf(service)));
   const affected = entries.filter((entry) =>
-    [...withCallees([entry])].some((each) => siblings.includes(each)),
+    [...withRequiredCallees([entry])].some((each) => siblings.includes(each)),
   );
   addNote(notes, "workers-without-services", workers, {
     isWarning: affected.length > 0,

@@ -7,7 +7,7 @@ import {
   type CallEndpoint,
   type InventoryService,
   type ObservedCall,
-  withCallees,
+  withRequiredCallees,
 } from "../../../applications.ts";
 import type { Manifests } from "../manifests.ts";
 import { type NamedObject, podLabelsOf } from "../objects.ts";
@@ -93,7 +93,7 @@ export function addObservedCalls(
     }
   }
   for (const { service, backends } of entries)
-    for (const callee of withCallees(backends))
+    for (const callee of withRequiredCallees(backends))
       if (service.calls.has(callee)) addCall(service, callee, { source: SOURCE, need: "required" });
 }
 

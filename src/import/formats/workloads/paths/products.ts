@@ -2,7 +2,7 @@
 
 import { anyProductPattern } from "../../../../catalog/products.ts";
 import { softwareKindByName } from "../../../../catalog/stateful-software.ts";
-import { imageOf, keyOf, podLabelsOf, replicasOf } from "../objects.ts";
+import { mainImageOf, namespacedKeyOf, podLabelsOf, replicasOf } from "../objects.ts";
 import type { WorkloadManifest } from "../schemas.ts";
 import { commandsOf } from "../software.ts";
 
@@ -47,7 +47,7 @@ const VOTING_ROLES: readonly (readonly [image: RegExp, role: RegExp])[] = [
 
 /** Returns the last part of the image's path, such as etcd. */
 export function programOf(workload: WorkloadManifest): string {
-  return imageOf(workload).replace(/.*\//, "");
+  return mainImageOf(workload).replace(/.*\//, "");
 }
 
 /** Returns whether the image is that of a database, cache or broker. */
@@ -121,7 +121,9 @@ function startsVoter(words: readonly string[]): boolean {
 export function isClusterDns(workload: WorkloadManifest): boolean {
   return (
     podLabelsOf(workload)["k8s-app"] === "kube-dns" ||
-    /^(kube-system|openshift-dns|default)\/(.*coredns|kube-dns|dns-default)$/.test(keyOf(workload.metadata))
+    /^(kube-system|openshift-dns|default)\/(.*coredns|kube-dns|dns-default)$/.test(
+      namespacedKeyOf(workload.metadata),
+    )
   );
 }
 
@@ -131,12 +133,12 @@ export function ingressClassesOf(workload: WorkloadManifest): RegExp | undefined
   if (NOT_A_CONTROLLER.test(programOf(workload)) || hasStoreImage(workload)) return undefined;
   const shown = classesOfImage(workload);
   if (shown !== undefined || NOT_A_CONTROLLER.test(name)) return shown;
-  const text = `${/contour|openshift/.test(namespace) ? namespace : ""}/${name} ${podLabelsOf(workload)["app.kubernetes.io/name"] ?? ""} ${imageOf(workload)}`;
+  const text = `${/contour|openshift/.test(namespace) ? namespace : ""}/${name} ${podLabelsOf(workload)["app.kubernetes.io/name"] ?? ""} ${mainImageOf(workload)}`;
   return CONTROLLERS.find(([, pods]) => pods.test(text))?.[0];
 }
 
 function classesOfImage(workload: WorkloadManifest): RegExp | undefined {
-  return CONTROLLERS.find(([, pods]) => pods.test(imageOf(workload)))?.[0];
+  return CONTROLLERS.find(([, pods]) => pods.test(mainImageOf(workload)))?.[0];
 }
 
 /** Returns whether the image of a workload is that of an ingress controller. */

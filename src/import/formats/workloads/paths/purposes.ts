@@ -5,7 +5,7 @@
 import { anyProductPattern } from "../../../../catalog/products.ts";
 import type { InventoryCall } from "../../../applications.ts";
 import type { ServiceManifest } from "../network-schemas.ts";
-import { imageOf, podLabelsOf } from "../objects.ts";
+import { mainImageOf, podLabelsOf } from "../objects.ts";
 import type { WorkloadManifest } from "../schemas.ts";
 import { softwareOf } from "../software.ts";
 import { hasStoreImage, isClusterDns, isIngressController, programOf } from "./products.ts";
@@ -54,7 +54,7 @@ export function purposeOf(workload: WorkloadManifest, services: readonly Service
         : TOOL.test(name)
           ? "tool"
           : undefined;
-  if (COLLECTOR_IMAGE.test(imageOf(workload))) return "collector";
+  if (COLLECTOR_IMAGE.test(mainImageOf(workload))) return "collector";
   if (MONITOR_PROGRAM.test(programOf(workload))) return "monitor";
   if (isIngressController(workload) || isClusterDns(workload)) return "tool";
   const shown =

@@ -17,7 +17,7 @@ import { addObservedCalls } from "./observed.ts";
 import { ServiceGraph } from "./service-graph.ts";
 import { webhooksByWorkload } from "./webhooks.ts";
 
-export function requestPaths(
+export function buildRequestPaths(
   manifests: Manifests,
   running: readonly RunningWorkload[],
   index: WorkloadIndex,

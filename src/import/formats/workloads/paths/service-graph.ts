@@ -27,7 +27,7 @@ const DISCOVERY = /(memberlist|gossip(-ring)?|metrics|discovery)$/;
  * The maximum number of Services that one workload is believed to call. A workload that names more, such as a
  * dashboard, is treated as a directory of links and gets no inferred calls. The number is an assumption.
  */
-export const CALLS_MAX = 100;
+export const CALLEES_PER_CALLER_MAX = 100;
 const ALIASES_MAX = 5;
 
 export interface GraphWorkload extends ClassifiedWorkload, InferredCalls {
@@ -62,7 +62,7 @@ export class ServiceGraph {
         ...inferred,
         manifest,
         purpose: purposeOf(manifest, selecting[id]),
-        isDirectory: named.size > CALLS_MAX,
+        isDirectory: named.size > CALLEES_PER_CALLER_MAX,
       };
     });
     // Resolve the Services with the shortest names first. The shortest is usually the main Service, and the

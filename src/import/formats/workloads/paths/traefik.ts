@@ -2,9 +2,16 @@
 import { z } from "zod";
 import { optionalList } from "../../kubernetes.ts";
 import { finderByName, type NamedObject, namespaceOf, type ObjectReader } from "../objects.ts";
-import { IDENTITY, METADATA, missingOrNull, type ObjectIdentity, text, textOrEmpty } from "../schemas.ts";
+import {
+  IDENTITY_FIELDS,
+  METADATA,
+  missingOrNull,
+  type ObjectIdentity,
+  optionalText,
+  textOrEmpty,
+} from "../schemas.ts";
 
-const TARGET = z.object({ ...IDENTITY, kind: text, weight: missingOrNull(z.number()) });
+const TARGET = z.object({ ...IDENTITY_FIELDS, kind: optionalText, weight: missingOrNull(z.number()) });
 const TARGETS = optionalList(TARGET);
 const ROUTE = z.object({
   metadata: METADATA,

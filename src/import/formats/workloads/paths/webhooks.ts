@@ -2,14 +2,14 @@
 
 import type { z } from "zod";
 import { grouped } from "../../../../text/format/grouped.ts";
-import { type InventoryService, withCallees } from "../../../applications.ts";
+import { type InventoryService, withRequiredCallees } from "../../../applications.ts";
 import { requirementsOf } from "../../kubernetes-selectors.ts";
-import { WEBHOOKS } from "../network-schemas.ts";
-import { noteOn, type ObjectReader, type WorkloadNotes } from "../objects.ts";
+import { WEBHOOK_CONFIGURATION } from "../network-schemas.ts";
+import { addNoteOnObjects, type ObjectReader, type WorkloadNotes } from "../objects.ts";
 import type { ObjectIdentity } from "../schemas.ts";
 import { ALL_NAMESPACES, type WorkloadIndex } from "../workload-index.ts";
 
-type WebhookConfiguration = z.infer<typeof WEBHOOKS>;
+type WebhookConfiguration = z.infer<typeof WEBHOOK_CONFIGURATION>;
 
 /**
  * A webhook that must answer for a request to be admitted, with the metadata of its webhook configuration.
@@ -33,7 +33,7 @@ export function requiredWebhooks(read: ObjectReader, resource: keyof typeof SPEL
     SPELLINGS[resource].some((each) => resources.includes(each)) &&
     scope !== "Cluster";
   return ["Mutating", "Validating"]
-    .flatMap((kind) => read(`${kind}WebhookConfiguration`, WEBHOOKS))
+    .flatMap((kind) => read(`${kind}WebhookConfiguration`, WEBHOOK_CONFIGURATION))
     .flatMap(({ apiVersion, metadata, webhooks }) => {
       const usualPolicy = apiVersion?.endsWith("beta1") ? "Ignore" : "Fail";
       return webhooks
@@ -73,30 +73,30 @@ export function webhooksByWorkload(
       };
     },
   );
-  noteOn(
+  addNoteOnObjects(
     notes,
     "webhooks-without-servers",
     hooks.filter(({ service }) => !service),
   );
-  noteOn(
+  addNoteOnObjects(
     notes,
     "unknown-webhook-scope",
     hooks.filter(({ usesLabels }) => usesLabels && !index.hasNamespaces),
   );
   for (const { metadata, service, isInCluster, admitted } of notes.keepsLiveState ? hooks : [])
     if (isInCluster && !service)
-      noteOn(
+      addNoteOnObjects(
         notes,
         "missing-webhook-servers",
         admitted.map((id) => index.workloads[id]),
         { details: { webhook: metadata.name } },
       );
   const serves = (service: InventoryService): Set<number> =>
-    new Set([...withCallees([service])].flatMap(({ members }) => members));
+    new Set([...withRequiredCallees([service])].flatMap(({ members }) => members));
   const circular = hooks.filter(
     ({ service, admitted }) => service && [...serves(service)].some((id) => admitted.includes(id)),
   );
-  noteOn(notes, "self-admitting-webhooks", circular);
+  addNoteOnObjects(notes, "self-admitting-webhooks", circular);
   const pairs = hooks.flatMap(({ service, admitted }) =>
     admitted.flatMap((id) => (service ? { id, service } : [])),
   );

@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { DrainMoves } from "../../../../../src/engine/mechanisms/changes/drain-moves.ts";
-import { HostStages } from "../../../../../src/engine/mechanisms/changes/host-stages.ts";
+import { HostStageRunner } from "../../../../../src/engine/mechanisms/changes/host-stages.ts";
 import { Maintenance } from "../../../../../src/engine/mechanisms/changes/maintenance.ts";
 import { Rollouts } from "../../../../../src/engine/mechanisms/changes/rollouts.ts";
-import { Links } from "../../../../../src/engine/mechanisms/links.ts";
+import { HostNetworkLinks } from "../../../../../src/engine/mechanisms/links.ts";
 import { Migrations } from "../../../../../src/engine/mechanisms/migration/migration.ts";
-import { REBALANCING } from "../../../../../src/engine/mechanisms/migration/outcomes.ts";
+import { REBALANCING_MIGRATION } from "../../../../../src/engine/mechanisms/migration/outcomes.ts";
 import { UnschedulableMigrations } from "../../../../../src/engine/mechanisms/migration/unschedulable-migrations.ts";
 import { AdmissionControl } from "../../../../../src/engine/mechanisms/placement/admission.ts";
-import { GroupRaces } from "../../../../../src/engine/mechanisms/placement/group-races.ts";
+import { AntiAffinityRaces } from "../../../../../src/engine/mechanisms/placement/group-races.ts";
 import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
-import { Preemptions } from "../../../../../src/engine/mechanisms/placement/preemption.ts";
+import { VmPreemptionPlanner } from "../../../../../src/engine/mechanisms/placement/preemption.ts";
 import type { DrainGate } from "../../../../../src/engine/mechanisms/storage/drain-gate.ts";
 import {
   HOST_DOWN,
@@ -42,7 +42,7 @@ function setUp(
   const out: [number, number][] = [];
   const back: [number, number][] = [];
   const poweredOff: number[] = [];
-  const migrations = new Migrations(context, new Links(context), new Placement(context));
+  const migrations = new Migrations(context, new HostNetworkLinks(context), new Placement(context));
   const hosts = {
     takeOut(host: number) {
       expect(state.hostPhase[host]).toBe(HOST_UP);
@@ -75,8 +75,8 @@ function setUp(
     moves: new DrainMoves(context, {
       migrations,
       placement,
-      races: new GroupRaces(context, placement),
-      preemptions: new Preemptions(context, placement),
+      races: new AntiAffinityRaces(context, placement),
+      preemptions: new VmPreemptionPlanner(context, placement),
       lostTargets: { blocks: () => false },
       unschedulable: new UnschedulableMigrations(context, migrations),
     }),
@@ -88,7 +88,7 @@ function setUp(
     },
     volumes: { canSpare },
   });
-  const stages = new HostStages(context, {
+  const stages = new HostStageRunner(context, {
     maintenance,
     admission: new AdmissionControl(context),
     volumes: { canSpare, areWholeFor },
@@ -517,7 +517,7 @@ describe("a migration to a host that starts draining", () => {
       },
       [1],
     );
-    migrations.request(0, 0, REBALANCING);
+    migrations.request(0, 0, REBALANCING_MIGRATION);
     simulation.run(100);
     expect([begun[0], out[0]]).toEqual([
       [2, 0],
@@ -538,7 +538,7 @@ describe("a migration to a host that starts draining", () => {
       },
       [1],
     );
-    migrations.request(0, 0, REBALANCING);
+    migrations.request(0, 0, REBALANCING_MIGRATION);
     simulation.run(3);
     expect(out).toEqual([]);
     state.setPhase(0, LOST);
@@ -557,8 +557,8 @@ describe("a migration to a host that starts draining", () => {
       },
       [1, 1],
     );
-    migrations.request(0, 2, REBALANCING);
-    migrations.request(1, 0, REBALANCING);
+    migrations.request(0, 2, REBALANCING_MIGRATION);
+    migrations.request(1, 0, REBALANCING_MIGRATION);
     simulation.run(8);
     expect(out).toEqual([[2, 0]]);
   });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { noiseSeriesOf, SERIES_HOURS } from "../../../../../src/engine/mechanisms/demand/noise.ts";
+import { NOISE_SERIES_HOURS, noiseSeriesOf } from "../../../../../src/engine/mechanisms/demand/noise.ts";
 import { DemandProfiles } from "../../../../../src/engine/mechanisms/demand/profiles.ts";
 import { TinySimulation, tinyModel } from "../tiny-model.ts";
 
@@ -8,13 +8,13 @@ test.each([0, 0.6, 0.9])(
   (correlation) => {
     const x = Array.from(noiseSeriesOf({ noise: 0.2, correlation }).factors, (factor) => (factor - 1) / 0.2);
     const meanOf = (value: (hour: number) => number) =>
-      x.reduce((sum, _, hour) => sum + value(hour), 0) / SERIES_HOURS;
-    const later = (hour: number, lag: number) => x[(hour + lag) % SERIES_HOURS];
+      x.reduce((sum, _, hour) => sum + value(hour), 0) / NOISE_SERIES_HOURS;
+    const later = (hour: number, lag: number) => x[(hour + lag) % NOISE_SERIES_HOURS];
     expect(meanOf((hour) => x[hour])).toBe(0);
     expect(meanOf((hour) => x[hour] ** 2)).toBeCloseTo(1, 4);
     // By Bartlett's formula, the sample correlation of n values has a variance below (1 + r^2) / (1 - r^2) /
     // n. Only half of the series is drawn independently.
-    const error = Math.sqrt((1 + correlation ** 2) / (1 - correlation ** 2) / (SERIES_HOURS / 2));
+    const error = Math.sqrt((1 + correlation ** 2) / (1 - correlation ** 2) / (NOISE_SERIES_HOURS / 2));
     for (const lag of [1, 5, 24])
       expect(Math.abs(meanOf((hour) => x[hour] * later(hour, lag)) - correlation ** lag)).toBeLessThan(
         3 * error,
@@ -39,7 +39,7 @@ test("the daily sums over many instances equal the hourly values bit for bit, ar
   const instances = Int32Array.of(4, 2, 0, 3, 1);
   const sums = new Float64Array(24);
   let [wrong, capped] = [0, 0];
-  for (let day = 0; day < SERIES_HOURS + 24; day += 24) {
+  for (let day = 0; day < NOISE_SERIES_HOURS + 24; day += 24) {
     profiles.sumDay(instances.slice(), instances.length, day, sums, 0);
     sums.forEach((sum, hour) => {
       if (sum !== instances.reduce((total, instance) => total + profiles.at(instance, day + hour), 0))

@@ -1,8 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { Links } from "../../../../../src/engine/mechanisms/links.ts";
+import { HostNetworkLinks } from "../../../../../src/engine/mechanisms/links.ts";
 import { Migrations } from "../../../../../src/engine/mechanisms/migration/migration.ts";
-import { MAINTENANCE, REBALANCING, RULE } from "../../../../../src/engine/mechanisms/migration/outcomes.ts";
+import {
+  MAINTENANCE_MIGRATION,
+  PLACEMENT_RULE_MIGRATION,
+  REBALANCING_MIGRATION,
+} from "../../../../../src/engine/mechanisms/migration/outcomes.ts";
 import { HOST_DOWN, LOST } from "../../../../../src/engine/state/phases.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
 import { preCopy } from "../../../../validation/oracles/precopy.ts";
@@ -17,7 +21,7 @@ import { type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 /** Sets up the migration mechanism with each instance i running on `hosts[i]`. */
 function setUp(tiny: TinyCluster, hosts: readonly number[]) {
   const tinySimulation = new TinySimulation(tinyModel(tiny));
-  const links = new Links(tinySimulation.context);
+  const links = new HostNetworkLinks(tinySimulation.context);
   const migrations = new Migrations(tinySimulation.context, links, { refusal: () => undefined });
   tinySimulation.seal(hosts);
   return { simulation: tinySimulation, links, migrations, ended: tinySimulation.recorded.migrations };
@@ -58,7 +62,7 @@ describe("a single migration", () => {
           },
           [0],
         );
-        expect(migrations.request(0, 1, REBALANCING)).toBe(true);
+        expect(migrations.request(0, 1, REBALANCING_MIGRATION)).toBe(true);
         simulation.run(1e12);
         expect(ended).toHaveLength(1);
         expect(ended[0].outcome).toBe("completed");
@@ -87,7 +91,7 @@ describe("a single migration", () => {
         },
         [0],
       );
-      migrations.request(0, 1, REBALANCING);
+      migrations.request(0, 1, REBALANCING_MIGRATION);
       simulation.run(100);
       expect(ended[0].at).toBe(5);
       expect(migrations.expectedSeconds(0, 0)).toBe(5);
@@ -110,7 +114,7 @@ describe("a single migration", () => {
         },
         [0],
       );
-      migrations.request(0, 1, REBALANCING);
+      migrations.request(0, 1, REBALANCING_MIGRATION);
       simulation.run(100);
       expect(ended).toMatchObject([{ at: 0, outcome: "completed", downtime: 0, transferred: memory }]);
     }
@@ -119,7 +123,7 @@ describe("a single migration", () => {
   it("claims capacity on both hosts while it runs, and only on the target afterward", () => {
     const { simulation, migrations } = setUp({ hosts: TWO_HOSTS, groups: [{ count: 1, memory: 50 }] }, [0]);
     const { state } = simulation;
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     expect([state.allocatedMemory[0], state.allocatedMemory[1]]).toEqual([50, 50]);
     expect([migrations.isMigrating(0), migrations.headingFor(1)]).toEqual([true, 1]);
     simulation.run(100);
@@ -139,7 +143,7 @@ describe("a single migration", () => {
     );
     simulation.follows.instanceMoved = (...what) => moved.push(what);
     simulation.context.events.incidentOpened(0, 0);
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.context.events.incidentOpened(0, 0);
     simulation.follows.instanceMoved = (...what) => moved.push([...what, simulation.engine.queue.incident]);
     simulation.run(1e9);
@@ -152,7 +156,7 @@ describe("a single migration", () => {
     const refused = (tiny: Partial<TinyCluster>, change: (s: TinySimulation) => void = () => {}) => {
       const { simulation, migrations } = setUp({ hosts: TWO_HOSTS, groups: [{ count: 1 }], ...tiny }, [0]);
       change(simulation);
-      return !migrations.request(0, 1, REBALANCING) && simulation.state.targetOf[0] === -1;
+      return !migrations.request(0, 1, REBALANCING_MIGRATION) && simulation.state.targetOf[0] === -1;
     };
     expect(refused({})).toBe(false);
     expect(refused({ migration: { enabled: false } })).toBe(true);
@@ -198,9 +202,9 @@ describe("migrations that share a network", () => {
       { hosts: THREE_HOSTS, groups: [{ count: 2, memory: 40 }] },
       [0, 0],
     );
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(2);
-    migrations.request(1, 2, REBALANCING);
+    migrations.request(1, 2, REBALANCING_MIGRATION);
     simulation.run(100);
     const { first, second } = twoQuietMigrations(40, 10, 2);
     expect(ended.map(({ instance, at }) => [instance, at])).toEqual([
@@ -216,9 +220,9 @@ describe("migrations that share a network", () => {
       { hosts: [{}, {}, {}, {}, {}], groups: [{ count: 3, memory: 30 }] },
       [0, 2, 3],
     );
-    migrations.request(0, 1, REBALANCING);
-    migrations.request(1, 1, REBALANCING);
-    migrations.request(2, 4, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
+    migrations.request(1, 1, REBALANCING_MIGRATION);
+    migrations.request(2, 4, REBALANCING_MIGRATION);
     simulation.run(100);
     const times = [0, 1, 2].map((instance) => ended.find((migration) => migration.instance === instance)?.at);
     expect(times).toEqual([6, 6, 3]);
@@ -238,11 +242,11 @@ describe("migrations that share a network", () => {
       },
       [0, 0, 0],
     );
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(1);
-    migrations.request(1, 1, REBALANCING);
+    migrations.request(1, 1, REBALANCING_MIGRATION);
     simulation.run(2);
-    migrations.request(2, 1, REBALANCING);
+    migrations.request(2, 1, REBALANCING_MIGRATION);
     simulation.run(100);
     expect(ended.map(({ at }) => at)).toEqual([5, 6, 7]);
     for (const { transferred } of ended) expect(transferred).toBeCloseTo(24, 9);
@@ -275,9 +279,9 @@ describe("migrations that share a network", () => {
       },
       [0, 0],
     );
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(3);
-    migrations.request(1, 1, REBALANCING);
+    migrations.request(1, 1, REBALANCING_MIGRATION);
     simulation.run(1000);
     for (const { instance, at, rounds, downtime, transferred } of ended) {
       const expected = fluid[instance];
@@ -298,7 +302,7 @@ describe("other flows on a link", () => {
       { hosts: THREE_HOSTS, groups: [{ count: 1, memory: 40 }] },
       [0],
     );
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(2);
     links.connect(2, 0);
     simulation.run(4);
@@ -321,7 +325,7 @@ describe("other flows on a link", () => {
       [0],
     );
     links.connect(2, 0);
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(105);
     links.disconnect(2, 0);
     simulation.run(1000);
@@ -387,7 +391,7 @@ describe("non-converging migrations on a link with a changing number of other fl
     const changes = [
       ...GUESTS.map(({ start }, instance) => ({
         time: start,
-        happen: () => expect(migrations.request(instance, 1, REBALANCING)).toBe(true),
+        happen: () => expect(migrations.request(instance, 1, REBALANCING_MIGRATION)).toBe(true),
       })),
       ...OTHERS.map(([time, others], i) => ({
         time,
@@ -456,7 +460,7 @@ describe("a migration", () => {
       };
       for (const instance of [0, 1, 2]) {
         simulation.context.events.incidentOpened(0, 0);
-        migrations.request(instance, 1 + (instance % 2), REBALANCING);
+        migrations.request(instance, 1 + (instance % 2), REBALANCING_MIGRATION);
         simulation.run(instance + 1);
       }
       simulation.run(1000);
@@ -476,7 +480,7 @@ describe("a migration whose guest dirties memory faster than the link can send i
     const failed: number[] = [];
     const { simulation, migrations, ended } = setUp({ hosts: FAST, groups: [BUSY] }, [0]);
     simulation.follows.migrationFailed = (instance) => failed.push(instance);
-    migrations.request(0, 1, MAINTENANCE);
+    migrations.request(0, 1, MAINTENANCE_MIGRATION);
     simulation.run(1e6);
     // Round 0 takes 100 s, after which all memory is dirty again.
     expect(ended).toMatchObject([
@@ -492,7 +496,7 @@ describe("a migration whose guest dirties memory faster than the link can send i
       { hosts: FAST, groups: [BUSY], migration: { whenNotConverging: "slow-guest", downtimeTarget: 1 } },
       [0],
     );
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(1e6);
     // Two rounds take 100 s each, and the next ones 50, 25, 12.5, 6.25, 3.125 and 1.5625 s. The remaining
     // 0.78125 s fit in the pause.
@@ -505,7 +509,7 @@ describe("a migration whose guest dirties memory faster than the link can send i
       { hosts: FAST, groups: [{ ...BUSY, workingSet: 5e4 }] },
       [0],
     );
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(1e6);
     expect(ended).toMatchObject([{ outcome: "completed", rounds: 1, downtime: expect.closeTo(0.05, 9) }]);
   });
@@ -519,7 +523,7 @@ describe("a migration whose guest dirties memory faster than the link can send i
       },
       [0],
     );
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(1e6);
     // Three rounds take 100 + 90 + 81 s. The timeout of 300 s after the first byte expires 29 s into the
     // fourth.
@@ -535,7 +539,7 @@ describe("a migration whose guest dirties memory faster than the link can send i
       [0],
     );
     let events = 0;
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(2e8, () => {
       events++;
     });
@@ -549,7 +553,7 @@ describe("a migration whose guest dirties memory faster than the link can send i
       { hosts: FAST, groups: [{ ...BUSY, workingSet: 2e7 }], migration: { whenNotConverging: "go-on" } },
       [0],
     );
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(1e6);
     // Round 0 takes 100 s and each later round 20 s, so this is 10 s into the 49,996th of those.
     simulation.run(100 + 20 * 49_995 + 10);
@@ -573,9 +577,9 @@ describe("a migration whose guest dirties memory faster than the link can send i
       },
       new Array<number>(10).fill(0),
     );
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(100);
-    for (let other = 1; other < 10; other++) migrations.request(other, 1, REBALANCING);
+    for (let other = 1; other < 10; other++) migrations.request(other, 1, REBALANCING_MIGRATION);
     simulation.run(200);
     expect(ended).toMatchObject([{ instance: 0, at: 105, outcome: "switch-over too long", downtime: 5 }]);
     expect(simulation.places()[0]).toBe(0);
@@ -612,7 +616,7 @@ describe("a guest that is paused at the timeout", () => {
     const moved: number[] = [];
     simulation.follows.instanceMoved = (_instance, _source, downtime) =>
       moved.push(simulation.now, downtime, simulation.state.paused[0]);
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(1e6);
     expect(ended).toMatchObject([{ at: 320, outcome: "completed", downtime: 20, transferred: 3.2e8 }]);
     expect(told).toEqual([
@@ -624,7 +628,7 @@ describe("a guest that is paused at the timeout", () => {
 
   it("stays available if the pause is as short as an ordinary switchover", () => {
     const { simulation, migrations, ended, told } = paused(0.5);
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(1e6);
     expect(ended).toMatchObject([{ outcome: "completed", downtime: expect.closeTo(0.5, 6) }]);
     expect(told).toEqual([]);
@@ -632,7 +636,7 @@ describe("a guest that is paused at the timeout", () => {
 
   it("resumes on its source if the switchover takes too long", () => {
     const { simulation, migrations, ended, told } = paused(20, 12);
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(1e6);
     expect(ended).toMatchObject([{ at: 312, outcome: "switch-over too long", downtime: 12 }]);
     expect(told).toEqual([
@@ -644,7 +648,7 @@ describe("a guest that is paused at the timeout", () => {
 
   it("resumes on its source if the target is lost", () => {
     const { simulation, migrations, ended, told } = paused(20);
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(305);
     simulation.state.setHostPhase(1, HOST_DOWN);
     migrations.hostLost(1);
@@ -654,9 +658,9 @@ describe("a guest that is paused at the timeout", () => {
 
   it("is paused for twice as long if another migration takes half of the link", () => {
     const { simulation, migrations, ended, told } = paused(20);
-    migrations.request(0, 1, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
     simulation.run(300);
-    migrations.request(1, 2, REBALANCING);
+    migrations.request(1, 2, REBALANCING_MIGRATION);
     simulation.run(400);
     expect(ended).toMatchObject([{ at: 340, outcome: "completed", downtime: 40 }]);
     expect(told).toEqual([
@@ -700,7 +704,7 @@ describe("a guest in a post-copy migration", () => {
       setup.migrations.instanceLost(instance);
     };
     setup.simulation.follows.capacityFreed = () => record("room");
-    setup.migrations.request(0, 1, MAINTENANCE);
+    setup.migrations.request(0, 1, MAINTENANCE_MIGRATION);
     setup.simulation.run(until);
     return { ...setup, happened };
   }
@@ -714,7 +718,7 @@ describe("a guest in a post-copy migration", () => {
     expect([migrations.activeOn(0), migrations.activeOn(1), migrations.headingFor(1)]).toEqual([1, 1, 0]);
     expect([migrations.fetchingFrom(0), migrations.fetchingFrom(1)]).toEqual([1, 0]);
     expect([migrations.isMigrating(0), migrations.pendingIn(0)]).toEqual([true, 1]);
-    expect(migrations.request(0, 2, MAINTENANCE)).toBe(false);
+    expect(migrations.request(0, 2, MAINTENANCE_MIGRATION)).toBe(false);
     simulation.run(1000);
     expect(happened.slice(1)).toEqual(["322 room"]);
     expect(ended).toMatchObject([
@@ -733,11 +737,11 @@ describe("a guest in a post-copy migration", () => {
 
   it("is lost with its source, which lets queued migrations start", () => {
     const { simulation, migrations, ended, happened } = fetching(310);
-    migrations.request(1, 2, MAINTENANCE);
+    migrations.request(1, 2, MAINTENANCE_MIGRATION);
     simulation.state.setHostPhase(0, HOST_DOWN);
     simulation.state.setPhase(1, LOST);
     migrations.instanceLost(1);
-    migrations.request(2, 2, MAINTENANCE);
+    migrations.request(2, 2, MAINTENANCE_MIGRATION);
     migrations.hostLost(0);
     expect(happened.slice(1)).toEqual(["310 0 lost"]);
     expect(ended).toMatchObject([{ source: 0, target: 1, outcome: "guest lost", downtime: 2 }]);
@@ -789,8 +793,8 @@ describe("concurrency limits", () => {
       [0, 0, 0, 0, 0, 0, 2, 2, 2, 2, 2, 2],
     );
     for (let n = 0; n < 6; n++) {
-      migrations.request(n, 1, REBALANCING);
-      migrations.request(6 + n, 3, REBALANCING);
+      migrations.request(n, 1, REBALANCING_MIGRATION);
+      migrations.request(6 + n, 3, REBALANCING_MIGRATION);
     }
     const most = { host: 0, cluster: 0 };
     const trackPeaks = () => {
@@ -817,7 +821,7 @@ describe("concurrency limits", () => {
       { hosts: THREE_HOSTS, groups: [{ count: 4, memory: 10 }], migration: { outboundPerHost: 1 } },
       [0, 0, 0, 1],
     );
-    for (let instance = 0; instance < 4; instance++) migrations.request(instance, 2, REBALANCING);
+    for (let instance = 0; instance < 4; instance++) migrations.request(instance, 2, REBALANCING_MIGRATION);
     expect(migrations.activeOn(2)).toBe(2);
     simulation.run(100);
     // Two migrations share the link of host 2 for 2 s, and the other two follow one at a time.
@@ -840,9 +844,9 @@ describe("concurrency limits", () => {
       { hosts: [{}, {}, {}, {}], groups: [{ count: 3 }], migration: { perHost: 1 } },
       [0, 0, 2],
     );
-    migrations.request(0, 1, REBALANCING);
-    migrations.request(1, 1, REBALANCING);
-    migrations.request(2, 3, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
+    migrations.request(1, 1, REBALANCING_MIGRATION);
+    migrations.request(2, 3, REBALANCING_MIGRATION);
     simulation.run(100);
     expect(ended.map(({ instance, started }) => [instance, started])).toEqual([
       [0, 0],
@@ -860,8 +864,8 @@ describe("failures", () => {
     );
     const failed: number[] = [];
     setup.simulation.follows.migrationFailed = (instance) => failed.push(instance);
-    setup.migrations.request(0, 1, RULE);
-    setup.migrations.request(1, 1, RULE);
+    setup.migrations.request(0, 1, PLACEMENT_RULE_MIGRATION);
+    setup.migrations.request(1, 1, PLACEMENT_RULE_MIGRATION);
     setup.simulation.run(0.5);
     return { ...setup, failed };
   }
@@ -920,8 +924,8 @@ describe("failures", () => {
       { hosts: THREE_HOSTS, groups: [{ count: 2, memory: 40 }] },
       [0, 0],
     );
-    migrations.request(0, 1, REBALANCING);
-    migrations.request(1, 2, REBALANCING);
+    migrations.request(0, 1, REBALANCING_MIGRATION);
+    migrations.request(1, 2, REBALANCING_MIGRATION);
     simulation.run(2);
     simulation.state.setHostPhase(2, HOST_DOWN);
     migrations.hostLost(2);
@@ -943,7 +947,7 @@ describe("queued migrations", () => {
       [2, 2],
       [3, 2],
     ]) {
-      migrations.request(instance, target, REBALANCING);
+      migrations.request(instance, target, REBALANCING_MIGRATION);
     }
     migrations.cancelQueued(0);
     migrations.cancelQueued(3);

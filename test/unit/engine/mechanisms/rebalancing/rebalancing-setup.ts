@@ -1,6 +1,6 @@
 /** Shared setup for the rebalancing tests. */
 import { Demand } from "../../../../../src/engine/mechanisms/demand/demand.ts";
-import { Links } from "../../../../../src/engine/mechanisms/links.ts";
+import { HostNetworkLinks } from "../../../../../src/engine/mechanisms/links.ts";
 import { Migrations } from "../../../../../src/engine/mechanisms/migration/migration.ts";
 import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import { Rebalancing } from "../../../../../src/engine/mechanisms/rebalancing/rebalancing.ts";
@@ -14,7 +14,7 @@ export function rebalancing(tiny: TinyCluster, hosts: readonly number[]) {
   const simulation = new TinySimulation(tinyModel(tiny));
   const { context } = simulation;
   const demand = new Demand(context);
-  const migrations = new Migrations(context, new Links(context), new Placement(context));
+  const migrations = new Migrations(context, new HostNetworkLinks(context), new Placement(context));
   const controller = new Rebalancing(context, migrations, demand, new Placement(context), {
     evict: () => {
       throw new Error("These tests expect migrations, not restarts.");

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import {
-  RestartShortages,
+  RestartWaitCache,
   WAIT_REASON_UNKNOWN,
   WAITS_FOR_CAPACITY,
   WAITS_FOR_HOST,
@@ -14,7 +14,7 @@ import { TinySimulation, tinyModel } from "../tiny-model.ts";
 function visitedAgain(shortfalls: readonly number[]) {
   const groups = [{ count: 1 }, { count: 1 }, { count: 1, reservedMemory: 3 }];
   const simulation = new TinySimulation(tinyModel({ hosts: [{}], groups }));
-  const shortages = new RestartShortages(simulation.context);
+  const shortages = new RestartWaitCache(simulation.context);
   simulation.seal([]);
   shortages.begin(0);
   for (const [instance, shortfall] of shortfalls.entries()) shortages.stays(instance, shortfall);

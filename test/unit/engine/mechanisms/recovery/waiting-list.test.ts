@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { WaitingList } from "../../../../../src/engine/mechanisms/recovery/waiting-list.ts";
+import { RestartQueues } from "../../../../../src/engine/mechanisms/recovery/waiting-list.ts";
 import { StateArrays } from "../../../../../src/kernel/arrays.ts";
 
-function listed(list: WaitingList, cluster: number, leaves: (instance: number) => boolean = () => false) {
+function listed(list: RestartQueues, cluster: number, leaves: (instance: number) => boolean = () => false) {
   const seen: number[] = [];
   list.visit(cluster, (instance) => {
     seen.push(instance);
@@ -13,7 +13,7 @@ function listed(list: WaitingList, cluster: number, leaves: (instance: number) =
 
 describe("the waiting list", () => {
   const waiting = () => {
-    const list = new WaitingList(new StateArrays(), 2, 10);
+    const list = new RestartQueues(new StateArrays(), 2, 10);
     list.add(3, 0, 2);
     list.add(1, 0, 2);
     list.add(7, 0, 0);

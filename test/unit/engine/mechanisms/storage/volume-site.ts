@@ -1,6 +1,6 @@
 /** A test harness with one replicated datastore, whose hosts fail and return when the test says so. */
 
-import { Links } from "../../../../../src/engine/mechanisms/links.ts";
+import { HostNetworkLinks } from "../../../../../src/engine/mechanisms/links.ts";
 import { Responders } from "../../../../../src/engine/mechanisms/responders/responders.ts";
 import { tieBreakerFor } from "../../../../../src/engine/mechanisms/storage/replica-placement.ts";
 import { checkVolumes } from "../../../../../src/engine/mechanisms/storage/volume-invariants.ts";
@@ -64,7 +64,7 @@ function* namesInOrder(hosts: number): Generator<string, never> {
 export class VolumeSite {
   readonly simulation: TinySimulation;
   readonly volumes: Volumes;
-  readonly links: Links;
+  readonly links: HostNetworkLinks;
   /** The recorded volume events, each as "<time> <instance> <down, up or lost>". */
   readonly told: string[] = [];
   /** The [time, instance, new host] of each rebuilt replica or witness. */
@@ -89,7 +89,7 @@ export class VolumeSite {
       record(`${instance} ${context.state.volumeDown[instance] === 1 ? "down" : "up"}`);
     follows.volumeLost = (instance) => record(`${instance} lost`);
     follows.replicaRebuilt = () => this.#recordRebuilt();
-    this.links = new Links(context);
+    this.links = new HostNetworkLinks(context);
     this.volumes = new Volumes(context, this.links, new Responders(context));
     this.simulation.seal(disks.map(() => hosts.length - 1));
     this.#places = [...this.volumes.replicas.hostOf];

@@ -14,7 +14,7 @@ import { findPath, type PathRequest, type RecordedPath, recordPath } from "./sam
 import { type TaskFailure, toTaskFailure } from "./task.ts";
 
 /** An auxiliary simulation task. `model` is an index into the models of the worker setup. */
-export type ClosingTask = { readonly model: number } & (
+export type AuxiliaryTask = { readonly model: number } & (
   | { readonly kind: "placements"; readonly count: number }
   | { readonly kind: "prescan" | "unlucky" }
   | {
@@ -27,7 +27,7 @@ export type ClosingTask = { readonly model: number } & (
     }
 );
 
-export type ClosingValue =
+export type AuxiliaryTaskValue =
   | readonly SampledPlacement[]
   | readonly PrescannedOutage[]
   | readonly UnluckyPlacements[]
@@ -38,11 +38,11 @@ export type ClosingValue =
  * Runs `task` for `model`, and returns any error as data. `branching` returns the thread's
  * importance-sampling simulation of that model.
  */
-export function runClosingTask(
-  task: ClosingTask,
+export function runAuxiliaryTask(
+  task: AuxiliaryTask,
   model: Model,
   branching: () => BranchingSimulation,
-): { readonly ok: true; readonly value: ClosingValue } | TaskFailure {
+): { readonly ok: true; readonly value: AuxiliaryTaskValue } | TaskFailure {
   try {
     if (task.kind === "placements") return { ok: true, value: sampledPlacements(model, task.count) };
     if (task.kind === "prescan") {
