@@ -7,6 +7,7 @@ import { Simulation } from "../src/engine/simulation.ts";
 import { withoutOwnFaults } from "../src/model/causes/own-faults.ts";
 import type { Model } from "../src/model/model.ts";
 import { ParameterSampleSimulator } from "./parameter-samples.ts";
+import { RecentlyUsed } from "./recently-used.ts";
 import { type ReplicationTask, runTask, type Simulator, type TaskResult } from "./task.ts";
 
 export interface DesignTask extends ReplicationTask {
@@ -26,22 +27,18 @@ export interface DesignTask extends ReplicationTask {
 /** The number of simulations that a thread keeps for reuse. */
 const KEPT = 4;
 
-const simulators = new Map<string, Simulator>();
+const simulators = new RecentlyUsed<string, Simulator>(KEPT);
 
 function simulatorFor({ key, model, faultless, plan, isTuning }: DesignTask): Simulator {
   // Sample the uncertain parameters except in the pilot, which tunes importance sampling with all of them at
   // their medians.
   const isSampled = model.unknowns !== undefined && !isTuning;
   const name = `${key} ${isSampled} ${plan === undefined}`;
-  const simulator =
-    simulators.get(name) ??
-    (isSampled
+  return simulators.use(name, () =>
+    isSampled
       ? new ParameterSampleSimulator(model, {}, (sample) => withoutOwnFaults(sample, faultless))
-      : new (plan === undefined ? Simulation : BranchingSimulation)(model));
-  simulators.delete(name);
-  simulators.set(name, simulator);
-  for (const oldest of [...simulators.keys()].slice(0, -KEPT)) simulators.delete(oldest);
-  return simulator;
+      : new (plan === undefined ? Simulation : BranchingSimulation)(model),
+  );
 }
 
 export default (task: DesignTask): TaskResult => runTask(() => simulatorFor(task), task);

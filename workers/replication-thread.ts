@@ -1,6 +1,7 @@
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { type AuxiliaryTask, runAuxiliaryTask } from "./auxiliary-tasks.ts";
 import type { ParameterSampleSimulator } from "./parameter-samples.ts";
+import { RecentlyUsed } from "./recently-used.ts";
 import { createTaskHandler } from "./simulators.ts";
 import type { ModelTask, WorkerSetup } from "./task.ts";
 
@@ -13,8 +14,8 @@ export function createThreadHandler(
   setup: WorkerSetup,
   Sampler?: typeof ParameterSampleSimulator,
 ): (task: ModelTask | AuxiliaryTask) => unknown {
-  const { models, migrations } = setup;
-  const branching: BranchingSimulation[] = [];
+  const { models, migrations, keptModels = Infinity } = setup;
+  const branching = new RecentlyUsed<number, BranchingSimulation>(keptModels);
   const replicate = createTaskHandler(setup, Sampler, branching);
   return (task) => {
     if ("seed" in task) return replicate(task);
@@ -22,7 +23,7 @@ export function createThreadHandler(
     return runAuxiliaryTask(
       task,
       model,
-      () => branching[task.model] ?? new BranchingSimulation(model, { migrations }),
+      () => branching.peek(task.model) ?? new BranchingSimulation(model, { migrations }),
     );
   };
 }

@@ -19,6 +19,11 @@ export interface WorkerSetup {
    * models with uncertain parameters. The default is 1.
    */
   readonly overlap?: number;
+  /**
+   * The number of models without uncertain parameters whose simulations a thread keeps for reuse. By default,
+   * it keeps all of them. Results do not depend on it.
+   */
+  readonly keptModels?: number;
 }
 
 /** The interface that worker tasks need from a simulation, with or without importance sampling. */

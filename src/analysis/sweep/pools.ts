@@ -1,8 +1,9 @@
 /** Provides the worker threads on which a sweep runs its pilots and its replications. */
+import { concurrentPilots } from "../../runner/method.ts";
 import { OutagePrescans } from "../../runner/pool/outage-prescans.ts";
 import { type PooledRunner, ReplicationPool } from "../../runner/pool/replication-pool.ts";
 import type { PoolOptions } from "../../runner/pool/worker-pool.ts";
-import type { CompiledDesign, Sweep } from "./outcome.ts";
+import type { CompiledDesign, Sweep, SweepSetup } from "./outcome.ts";
 
 /**
  * The number of designs whose models and simulations are in memory together. Each batch needs a new thread
@@ -15,6 +16,12 @@ export const POINTS_PER_POOL = 32;
  * durations differ by less than this factor.
  */
 const PRESCAN_DURATION_RATIO = 1.5;
+
+/**
+ * The size of the young generation of each thread's heap, in MB. Building one simulation after another makes
+ * V8 grow it to its limit, although a running simulation allocates little.
+ */
+const YOUNG_GENERATION_MB = 12;
 
 export interface PooledDesign extends CompiledDesign {
   readonly runner: PooledRunner;
@@ -33,11 +40,18 @@ export class SweepPools {
   readonly #sweep: Pick<Sweep, "designOf" | "candidates">;
   readonly #options: PoolOptions;
   readonly #prescans = new OutagePrescans(PRESCAN_DURATION_RATIO);
+  readonly #keptModels: number;
   #kept: DesignsInPool | undefined;
 
-  constructor(sweep: Pick<Sweep, "designOf" | "candidates">, { workers, signal }: PoolOptions) {
+  constructor(
+    sweep: Pick<Sweep, "designOf" | "candidates">,
+    { workers, signal, select }: PoolOptions & Pick<SweepSetup, "select">,
+  ) {
     this.#sweep = sweep;
-    this.#options = { workers, signal };
+    this.#options = { workers, signal, youngGenerationMb: YOUNG_GENERATION_MB };
+    // A selection returns to every design at each stage. Other sweeps never work on more designs at a
+    // time than their pilots do.
+    this.#keptModels = select === undefined ? concurrentPilots(workers) : Infinity;
   }
 
   /**
@@ -71,7 +85,11 @@ export class SweepPools {
   #open(points: readonly number[]): DesignsInPool {
     const compiled = points.map((point) => this.#sweep.designOf(point));
     const models = compiled.map(({ model }) => model);
-    const pool = new ReplicationPool({ models, migrations: false }, this.#options, this.#prescans);
+    const pool = new ReplicationPool(
+      { models, migrations: false, keptModels: this.#keptModels },
+      this.#options,
+      this.#prescans,
+    );
     return { pool, designs: compiled.map((design, i) => ({ ...design, runner: pool.runner(i) })) };
   }
 }

@@ -27,6 +27,8 @@ export interface PoolOptions {
   readonly signal?: AbortSignal;
   /** The most tasks that a thread holds at a time. */
   readonly tasksPerThread?: number;
+  /** The size limit of the young generation of each thread's heap, in MB. Node's default is 48. */
+  readonly youngGenerationMb?: number;
 }
 
 /**
@@ -49,13 +51,14 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
   constructor(
     file: string,
     setup: unknown,
-    { workers, signal, tasksPerThread = TASKS_PER_THREAD }: PoolOptions,
+    { workers, signal, tasksPerThread = TASKS_PER_THREAD, youngGenerationMb }: PoolOptions,
   ) {
     this.workers = workers;
     this.#piscina = new Piscina({
       filename: packagePath("dist/node/main.cjs"),
       argv: [file],
       workerData: setup,
+      resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMb },
       minThreads: 1,
       maxThreads: 1,
       // An idle thread stays, because a new one would have to optimize the engine again.
