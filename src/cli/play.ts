@@ -41,7 +41,7 @@ const FOLDER = "results";
 async function play(paths: string[], options: PlayStartOptions & { readonly out?: string }): Promise<void> {
   const { readPlayStart } = await import("./input/opening.ts");
   const { snapshotOf } = await import("../report/topology/snapshot.ts");
-  const { playPage } = await import("../playground/document.tsx");
+  const { renderPlaygroundHtml } = await import("../playground/document.tsx");
   const { playView } = await import("../report/views/play.ts");
   const { importGapsLine } = await import("../report/views/import-gaps.ts");
   const { text, warn } = await import("../report/document/document.ts");
@@ -49,7 +49,7 @@ async function play(paths: string[], options: PlayStartOptions & { readonly out?
   const inputs = await Promise.all(paths.map((path) => readPlayStart(path, options)));
   const [{ model, opening, gaps }] = inputs;
   const still = snapshotOf(model, opening.history, opening.at);
-  const page = playPage(
+  const page = renderPlaygroundHtml(
     inputs.map((input) => input.opening),
     still,
     version(),

@@ -2,10 +2,10 @@ import { renderToString } from "preact-render-to-string";
 import { contentSecurityHash, readBundle } from "../report/bundles.ts";
 import { THEME_CSS } from "../report/charts/theme.ts";
 import { escapeXml } from "../report/svg/xml.ts";
-import { Picture } from "../report/topology/picture.tsx";
+import { TopologyPicture } from "../report/topology/picture.tsx";
 import type { SiteSnapshot } from "../report/topology/snapshot.ts";
 import type { InitialView, PlaygroundPageData } from "./contents.ts";
-import { Services, Title, Warning } from "./services.tsx";
+import { ServiceTiles, ScenarioTitle, EngineVersionWarning } from "./services.tsx";
 
 const NOTICE = `quorate: Apache License 2.0. Comlink, (c) Google Inc.: Apache License 2.0.
 Preact and Preact Signals, (c) Jason Miller and the Preact Team, and seedrandom, (c) David Bau: MIT License.
@@ -15,9 +15,10 @@ freely granted, provided that this notice is preserved.`;
 
 /**
  * Returns the playground page as HTML. `openings` are the views in which the page can start, and `still` is a
- * static snapshot of the first. The same input always produces the same bytes.
+ * snapshot of `openings[0]` that is shown while the simulation starts. The same input always produces the
+ * same bytes.
  */
-export function playPage(openings: readonly InitialView[], still: SiteSnapshot, version: string): string {
+export function renderPlaygroundHtml(openings: readonly InitialView[], still: SiteSnapshot, version: string): string {
   const style = THEME_CSS + readBundle("main.css");
   const script = readBundle("main.js");
   const contents: PlaygroundPageData = { openings, worker: readBundle("worker.js") };
@@ -48,14 +49,14 @@ function StaticPage({ still, warning }: { readonly still: SiteSnapshot; readonly
   return (
     <>
       <header>
-        <Title plan={still.plan} />
-        <Warning text={warning} />
+        <ScenarioTitle plan={still.plan} />
+        <EngineVersionWarning text={warning} />
       </header>
       <main>
         <div class="pane">
-          <Services plan={still.plan} moment={still.moment} />
+          <ServiceTiles plan={still.plan} moment={still.moment} />
           <div class="stage">
-            <Picture view={still} />
+            <TopologyPicture view={still} />
           </div>
           <div class="account">
             <p id="starting">Starting the simulation, which requires JavaScript …</p>

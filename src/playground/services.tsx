@@ -1,6 +1,6 @@
 /**
- * Renders the top of the playground, both static and live: the title, the state of each service and its
- * remaining redundancy.
+ * Renders the top of the playground: the title, and each service's state and remaining redundancy. Both the
+ * prerendered page and the interactive page use these components.
  */
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
@@ -9,7 +9,7 @@ import { primaryOf, type SitePlan } from "../report/topology/plan.ts";
 import { formatCount, pluralize } from "../text/format/format.ts";
 import { needsOf, tightestConditionOf } from "./margin.ts";
 
-export function Title({ plan: { model, site } }: { readonly plan: SitePlan }) {
+export function ScenarioTitle({ plan: { model, site } }: { readonly plan: SitePlan }) {
   return (
     <hgroup>
       <h1>{model.title}</h1>
@@ -20,7 +20,7 @@ export function Title({ plan: { model, site } }: { readonly plan: SitePlan }) {
   );
 }
 
-export function Warning({ text }: { readonly text: string | undefined }) {
+export function EngineVersionWarning({ text }: { readonly text: string | undefined }) {
   return text === undefined ? null : (
     <p class="engine-warning" role="note">
       {text}
@@ -45,7 +45,7 @@ interface ServicesProps {
 /** The maximum number of services shown as tiles. If there are more, each gets a single line. */
 const TILES_MAX = 4;
 
-export function Services({ plan, moment, live }: ServicesProps) {
+export function ServiceTiles({ plan, moment, live }: ServicesProps) {
   const { model, parts, letters } = plan;
   const isShort = model.services.length > TILES_MAX;
   const needs = useMemo(
@@ -81,7 +81,10 @@ export function Services({ plan, moment, live }: ServicesProps) {
   );
 }
 
-/** Renders a bar of how many components are up, with a mark at the number that the service requires. */
+/**
+ * Renders the service's k-of-n condition with the least redundancy left, as a bar that shows how many
+ * components are up and marks how many are required.
+ */
 function Margin({ margin }: { readonly margin: ReturnType<typeof tightestConditionOf> }) {
   if (margin === undefined) return null;
   const { have, need, parts, what } = margin;

@@ -6,7 +6,7 @@ import { effect } from "@preact/signals";
 import { render } from "preact";
 import { handleShortcutKey } from "./keys.ts";
 import { clock, session } from "./state/session.ts";
-import { Page } from "./views/page.tsx";
+import { PlaygroundPage } from "./views/page.tsx";
 
 addEventListener("unhandledrejection", ({ reason }) => {
   session.problem.value = `Internal error in quorate: ${reason}`;
@@ -19,7 +19,7 @@ const stopWaiting = effect(() => {
   stopWaiting();
   queueMicrotask(() => {
     root.replaceChildren();
-    render(<Page />, root);
+    render(<PlaygroundPage />, root);
     addEventListener("keydown", handleShortcutKey);
   });
 });

@@ -11,14 +11,17 @@ import {
 } from "./document.ts";
 import { sortValue } from "./sort-value.ts";
 
-/** The most columns that a table keeps on a narrow screen. In a table with more, each row becomes a card. */
+/**
+ * The maximum number of columns for which a table keeps its layout on a narrow screen. With more columns,
+ * each row is shown as a card.
+ */
 const COLUMNS_ON_PHONE = 3;
 
 /** A table with more rows than this can be sorted and filtered. */
 const SHORT_ROWS_MAX = 12;
 
-/** The attribute by which the page's script finds the long tables. */
-export const LONG_TABLE = "data-long";
+/** The HTML attribute that marks a long table, so that the page's script adds sorting and filtering to it. */
+export const LONG_TABLE_ATTRIBUTE = "data-long";
 
 export function TableView({ table }: { readonly table: TableBlock }): VNode {
   const { caption, columns, groups, hasTitle } = table;
@@ -27,7 +30,7 @@ export function TableView({ table }: { readonly table: TableBlock }): VNode {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset is for form controls; this is a scrollable box
     <div class="scroll" role="group" aria-label={caption} tabindex={0}>
-      <table class={isStacked ? "stacked" : undefined} {...{ [LONG_TABLE]: isLong ? "" : undefined }}>
+      <table class={isStacked ? "stacked" : undefined} {...{ [LONG_TABLE_ATTRIBUTE]: isLong ? "" : undefined }}>
         <caption class={hasTitle ? undefined : "unseen"}>{caption}</caption>
         <Headings columns={columns} />
         {groups.map(({ title, rows }) => (
@@ -79,8 +82,8 @@ function Headings({ columns }: { readonly columns: readonly ColumnHead[] }): VNo
 }
 
 /**
- * Renders a table cell. `isStacked` means that rows become cards on narrow screens, so the cell repeats its
- * column title. Screen readers skip the repeat, as they have the table header.
+ * Renders a table cell. If `isStacked` is true, rows become cards on narrow screens, so the cell repeats its
+ * column title. Screen readers skip the repeated title, because they read the table header.
  */
 function cellView(
   cell: Cell,

@@ -14,9 +14,12 @@ import {
   type Section,
   withNoBreakSpaces,
 } from "./document.ts";
-import { LONG_TABLE, TableView } from "./html-table.tsx";
+import { LONG_TABLE_ATTRIBUTE, TableView } from "./html-table.tsx";
 
-/** A content security policy that blocks all requests and foreign scripts, whatever a scenario contains. */
+/**
+ * The base Content Security Policy. It blocks all network requests and scripts, so text in a scenario cannot
+ * inject code. `renderHtml` adds an exception for the page's own script.
+ */
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 
 /** Renders the page. `kind` is the line above the title that says what kind of report it is. */
@@ -37,7 +40,7 @@ export function renderHtml({ title, blocks }: Document, kind: string): string {
     </body>
   );
   const markup = renderToString(body);
-  const script = new RegExp(`<table [^<>]*${LONG_TABLE}`).test(markup) ? readBundle("tables.js") : undefined;
+  const script = new RegExp(`<table [^<>]*${LONG_TABLE_ATTRIBUTE}`).test(markup) ? readBundle("tables.js") : undefined;
   const policy = script === undefined ? POLICY : `${POLICY}; script-src ${contentSecurityHash(script)}`;
   return toValidXml(`<!doctype html>
 <html lang="en">
@@ -79,7 +82,10 @@ function Navigation({ blocks }: { readonly blocks: Blocks }): VNode {
   );
 }
 
-/** Renders blocks whose headings have the given `level`, which is 2 at the top of the page. */
+/**
+ * Renders `blocks`, using `level` as the heading level of their sections. Top-level sections have level 2
+ * (`h2`).
+ */
 function BlockViews({ blocks, level }: { readonly blocks: Blocks; readonly level: number }): VNode {
   return <>{flatten(blocks).map((block) => blockView(block, level))}</>;
 }
@@ -115,7 +121,10 @@ function blockView(block: Block, level: number): ComponentChildren {
   }
 }
 
-/** Renders a section. Only top-level ones are ARIA landmarks, since subsection titles repeat per variant. */
+/**
+ * Renders a section. Only top-level sections are ARIA landmarks, because landmarks need unique names and
+ * subsection titles repeat for each variant.
+ */
 function SectionView({ section, level }: { readonly section: Section; readonly level: number }): VNode {
   const { id, title, summary, fold, blocks } = section;
   const Heading = `h${Math.min(level, 6)}` as "h2";

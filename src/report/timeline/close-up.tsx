@@ -1,4 +1,6 @@
-/** Draws one incident on a nonlinear time axis, so that both a 35 s and a 3 h period are visible. */
+/**
+ * Draws one incident on a nonlinear time axis, so that periods as different as 35 s and 3 h are both visible.
+ */
 import type { ReplayedEvent } from "../../runner/replay/replay.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
@@ -6,8 +8,11 @@ import { nameList } from "../../text/format/name-list.ts";
 import type { DownSpan, IncidentSegment } from "../narrative/incident-narrative.ts";
 import { SLOWDOWN_LEAD_SECONDS, TimeScale } from "./time-scale.ts";
 
-/** The events, outages and faults of one simulation. `name` labels it if several are compared. */
-export interface SiteTrack extends Pick<IncidentSegment, "outages" | "faults"> {
+/**
+ * The events, outages and faults that the chart shows for one simulation. `name` is the track's label when
+ * several simulations are compared.
+ */
+export interface SimulationTrack extends Pick<IncidentSegment, "outages" | "faults"> {
   readonly events: readonly ReplayedEvent[];
   readonly name?: string;
 }
@@ -16,7 +21,7 @@ export interface SiteTrack extends Pick<IncidentSegment, "outages" | "faults"> {
 const TICKS_APART = 0.13;
 
 /** Returns a time scale that covers all `tracks`, which together must have at least one event. */
-export function timeScaleOf(tracks: readonly SiteTrack[]): TimeScale {
+export function timeScaleOf(tracks: readonly SimulationTrack[]): TimeScale {
   const spans = tracks.flatMap(({ outages }) => outages.flatMap(({ from, to }) => [from, to]));
   const times = [
     ...tracks.flatMap(({ events }) => events.map(({ time }) => time)),
@@ -31,13 +36,13 @@ export function timeScaleOf(tracks: readonly SiteTrack[]): TimeScale {
 
 interface CloseUpProps {
   readonly scale: TimeScale;
-  readonly tracks: readonly SiteTrack[];
-  /** The maximum number of rows of outage bars, and of component failure bars, in each of the `tracks`. */
+  readonly tracks: readonly SimulationTrack[];
+  /** The maximum number of lanes (rows of bars) per track, for service outages and for component failures. */
   readonly lanes: { readonly outages: number; readonly faults: number };
 }
 
 /** Draws outages as red bars and faults as dark bars, over an area chart of unavailable instances. */
-export function CloseUp({ scale, tracks, lanes }: CloseUpProps) {
+export function IncidentChart({ scale, tracks, lanes }: CloseUpProps) {
   const at = (time: number) => Number(((100 * scale.positionOf(time)) / scale.length).toFixed(2));
   const curves = tracks.map(({ events }) => outOfService(events));
   const most = curves.flat().reduce((highest, [, count]) => Math.max(highest, count), 1);
@@ -96,8 +101,8 @@ function outOfService(events: readonly ReplayedEvent[]): [time: number, count: n
 const lengthOf = (spans: readonly DownSpan[]) => spans.reduce((sum, { from, to }) => sum + to - from, 0);
 
 /**
- * Assigns each component's spans to a chart lane, longest downtime first. If there are more than `most`
- * components, the remaining ones share the last lane.
+ * Groups `spans` into one chart lane per component, longest total downtime first. Returns at most `most`
+ * lanes; if there are more components, those with the least downtime share the last lane.
  */
 function lanesOf(spans: readonly DownSpan[], most: number): (readonly DownSpan[])[] {
   const lanes = grouped(spans, ({ part }) => part)
@@ -121,7 +126,10 @@ function labelOf(lane: readonly DownSpan[], kind: string): string {
   )} ${kind} ${howLong}`;
 }
 
-/** Returns the event times to label: the first, and later ones that do not crowd another label. */
+/**
+ * Returns the event times to label on the axis: the first event, and each later event that is far enough from
+ * the neighboring labels.
+ */
 function ticksOf(scale: TimeScale): number[] {
   const apart = TICKS_APART * scale.length;
   let free = 0;

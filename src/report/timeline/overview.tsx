@@ -8,11 +8,17 @@ export interface OverviewRow {
   readonly spans: readonly Pick<DownSpan, "from" | "to">[];
 }
 
-/** The horizontal resolution of the chart. Every outage or fault is drawn at least three steps wide. */
+/**
+ * The number of horizontal steps into which the chart is divided. Every outage or fault is drawn at least
+ * three steps wide.
+ */
 const STEPS = 1000;
 
-/** Draws outages and faults on a `horizon`-second axis, up to the simulated time `until`. */
-export function Overview({
+/**
+ * Draws outages and faults on a time axis from 0 to `horizon`. The rows end at `until`, the time simulated so
+ * far. Both times are in seconds.
+ */
+export function TimelineOverview({
   rows,
   horizon,
   until,

@@ -2,20 +2,21 @@
 import { Component } from "preact";
 import { conditionOf, isInService } from "../../model/moment.ts";
 import { unqualifiedPartName } from "./names.ts";
-import { CONDITION_TEXT, Part, type PictureView } from "./part.tsx";
+import { CONDITION_TEXT, ComponentView, type TopologyViewState } from "./part.tsx";
 import { isPrimary } from "./plan.ts";
 import type { SiteSnapshot } from "./snapshot.ts";
 
 /** For each host, the component indexes of the instances that run on that host. */
-export type Guests = readonly (readonly number[])[];
+export type InstancesByHost = readonly (readonly number[])[];
 
 /**
- * Returns the instances on each host. Each list starts with quorum members and instances that services need.
+ * Returns the instances on each host. Each list starts with the highlighted instances: quorum members,
+ * primaries, standbys and instances that a service cannot do without.
  */
-export function guestsOf({
+export function instancesByHostOf({
   plan: { model, parts, roles },
   moment,
-}: Omit<SiteSnapshot, "blastRadii">): Guests {
+}: Omit<SiteSnapshot, "blastRadii">): InstancesByHost {
   const guests = model.hosts.map((): number[] => []);
   for (let part = parts.firstInstance; part < parts.firstDomain; part++) {
     if (roles.has(part)) guests[moment.hosts[part]]?.unshift(part);
@@ -25,8 +26,8 @@ export function guestsOf({
 }
 
 interface HostProps {
-  readonly view: PictureView;
-  readonly guests: Guests;
+  readonly view: TopologyViewState;
+  readonly guests: InstancesByHost;
   readonly host: number;
 }
 
@@ -45,19 +46,19 @@ export class HostView extends Component<HostProps> {
     const { plan, moment } = view;
     const failed = dedicatedParts(view, host).filter((part) => !isInService(moment, part));
     return (
-      <Part view={view} part={host} kind="host">
+      <ComponentView view={view} part={host} kind="host">
         <span class="bay" aria-hidden="true">
           {guests[host].map((part) => cell(view, guests, part))}
         </span>
         {isInService(moment, host) && failed.length > 0 && (
           <span class="condition">{plan.names[failed[0]]} down</span>
         )}
-      </Part>
+      </ComponentView>
     );
   }
 }
 
-function dedicatedParts({ plan }: PictureView, host: number): number[] {
+function dedicatedParts({ plan }: TopologyViewState, host: number): number[] {
   return plan.dedicatedDomains[host].map((domain) => plan.parts.firstDomain + domain);
 }
 
@@ -75,7 +76,7 @@ function hasChanged(before: HostProps, now: HostProps, host: number): boolean {
   });
 }
 
-function cell(view: PictureView, guests: Guests, part: number) {
+function cell(view: TopologyViewState, guests: InstancesByHost, part: number) {
   const { plan, moment, live } = view;
   const inner = plan.hostIn[part - plan.parts.firstInstance];
   const isInnerOut = inner >= 0 && isInService(moment, part) && !isInService(moment, inner);

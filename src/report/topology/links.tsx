@@ -2,20 +2,20 @@
 import type { Model } from "../../model/model.ts";
 import { isInService } from "../../model/moment.ts";
 import type { DependencyBar } from "./boxes.ts";
-import { Part, type PictureView } from "./part.tsx";
+import { ComponentView, type TopologyViewState } from "./part.tsx";
 
-export function isLink({ domains }: Model, bar: DependencyBar): boolean {
+export function isInterSiteLink({ domains }: Model, bar: DependencyBar): boolean {
   return bar.domains.every((domain) => domains[domain].between !== undefined);
 }
 
 /**
  * Draws the links between sites. Each entry of `links` holds the parallel links between one pair of sites.
  */
-export function Links({
+export function InterSiteLinks({
   view,
   links,
 }: {
-  readonly view: PictureView;
+  readonly view: TopologyViewState;
   readonly links: readonly DependencyBar[];
 }) {
   const { model, parts } = view.plan;
@@ -34,7 +34,7 @@ export function Links({
             {from}
             <div>
               {domains.map((domain) => (
-                <Part key={domain} view={view} part={parts.firstDomain + domain} kind="bar" />
+                <ComponentView key={domain} view={view} part={parts.firstDomain + domain} kind="bar" />
               ))}
             </div>
             {to}

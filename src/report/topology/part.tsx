@@ -6,12 +6,15 @@ import type { Box } from "./boxes.ts";
 import { isPrimary } from "./plan.ts";
 import type { SiteSnapshot } from "./snapshot.ts";
 
-export interface PictureView extends SiteSnapshot {
+export interface TopologyViewState extends SiteSnapshot {
   /** Set if the picture is interactive. Components are then buttons, with their index in `data-part`. */
   readonly live?: {
     readonly unfolded: ReadonlySet<Box>;
     readonly toggle: (box: Box) => void;
-    /** The components needed by the service that the user is pointing at. */
+    /**
+     * The components to highlight because the service that the user selected depends on them. Undefined if no
+     * service is selected.
+     */
     readonly needed: ReadonlySet<number> | undefined;
   };
 }
@@ -38,17 +41,17 @@ export const CONDITION_TEXT: Readonly<Record<Condition, string>> = {
   starved: "starved",
 };
 
-export const LETTERS_MAX = 3;
+export const BLAST_RADIUS_BADGES_MAX = 3;
 
 interface PartProps {
-  readonly view: PictureView;
+  readonly view: TopologyViewState;
   readonly part: number;
   readonly kind: string;
   /** The content to show after the component's name. */
   readonly children?: ComponentChildren;
 }
 
-export function Part({ view, part, kind, children }: PartProps) {
+export function ComponentView({ view, part, kind, children }: PartProps) {
   const { plan, moment, live } = view;
   const condition = conditionOf(moment, part);
   const classes = [
@@ -86,7 +89,7 @@ export function Part({ view, part, kind, children }: PartProps) {
 function Letters({ view: { plan, blastRadii }, part }: Pick<PartProps, "view" | "part">) {
   const outages = (blastRadii.get(part) ?? []).toSorted((a, b) => Number(b.lasts) - Number(a.lasts));
   if (outages.length === 0) return null;
-  const shown = outages.length > LETTERS_MAX ? outages.slice(0, LETTERS_MAX - 1) : outages;
+  const shown = outages.length > BLAST_RADIUS_BADGES_MAX ? outages.slice(0, BLAST_RADIUS_BADGES_MAX - 1) : outages;
   const details = outages.map(
     ({ service, down, lasts }) =>
       `${plan.model.services[service].name} ${lasts ? "still down 1 h later" : `down for ${formatDuration(down)}`}`,

@@ -1,35 +1,38 @@
-/** Draws a site at one moment: locations as boxes, dependencies as bars, and hosts. See picture.css. */
+/**
+ * Draws the topology of a site at one moment. Locations are boxes that contain hosts, and shared dependencies
+ * such as power feeds are bars. The styles are in picture.css.
+ */
 
 import type { VNode } from "preact";
 import { isInService } from "../../model/moment.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import type { Box, DependencyBar } from "./boxes.ts";
-import { type Guests, guestsOf, HostView } from "./host.tsx";
-import { isLink, Links } from "./links.tsx";
-import { LETTERS_MAX, Part, type PictureView } from "./part.tsx";
+import { type InstancesByHost, instancesByHostOf, HostView } from "./host.tsx";
+import { isInterSiteLink, InterSiteLinks } from "./links.tsx";
+import { BLAST_RADIUS_BADGES_MAX, ComponentView, type TopologyViewState } from "./part.tsx";
 import { abbreviationsOf, type SitePlan, startsCollapsed } from "./plan.ts";
 
-export function Picture({ view }: { readonly view: PictureView }) {
+export function TopologyPicture({ view }: { readonly view: TopologyViewState }) {
   const { plan, live } = view;
   return (
     <div class={`picture ${plan.scale}${live?.needed ? " pointed" : ""}`}>
-      <Inside view={view} guests={guestsOf(view)} box={plan.site} />
+      <Inside view={view} guests={instancesByHostOf(view)} box={plan.site} />
       <Legend plan={plan} />
     </div>
   );
 }
 
 interface BoxProps {
-  readonly view: PictureView;
-  readonly guests: Guests;
+  readonly view: TopologyViewState;
+  readonly guests: InstancesByHost;
   readonly box: Box;
 }
 
 function Inside({ view, guests, box }: BoxProps) {
   const bars = (list: readonly DependencyBar[]) =>
     list.map((bar) => <Bars key={bar} view={view} box={box} bar={bar} />);
-  const links = box.bars.filter((bar) => isLink(view.plan.model, bar));
+  const links = box.bars.filter((bar) => isInterSiteLink(view.plan.model, bar));
   const loose = box.bars.filter((bar) => bar.hosts.length === 0 && !links.includes(bar));
   return (
     <>
@@ -50,7 +53,7 @@ function Inside({ view, guests, box }: BoxProps) {
       )}
       {bars(box.bars.filter(({ isBelow, hosts }) => isBelow && hosts.length > 0).reverse())}
       {loose.length > 0 && <div class="loose">{bars(loose)}</div>}
-      <Links view={view} links={links} />
+      <InterSiteLinks view={view} links={links} />
     </>
   );
 }
@@ -63,9 +66,9 @@ function Place({ view, guests, box }: BoxProps) {
   return (
     <div class={`box${isDark ? " dark" : ""}${isOpen ? " open" : ""}`}>
       {box.domain >= 0 ? (
-        <Part view={view} part={part} kind="head">
+        <ComponentView view={view} part={part} kind="head">
           <Kind plan={plan} domain={box.domain} />
-        </Part>
+        </ComponentView>
       ) : (
         <b class="bundle">
           {nameList(
@@ -80,7 +83,10 @@ function Place({ view, guests, box }: BoxProps) {
   );
 }
 
-/** Draws a collapsed group of hosts as one label, such as "12 hosts". */
+/**
+ * Draws the summary of a collapsible box, such as "12 hosts". In an interactive picture, it is a button that
+ * expands or collapses the box.
+ */
 function Fold({ view: { moment, live }, guests, box }: BoxProps) {
   const isOut = (part: number) => !isInService(moment, part);
   const out = box.hosts.filter(isOut).length;
@@ -111,7 +117,7 @@ function Bars({ view, box, bar }: Omit<BoxProps, "guests"> & { readonly bar: Dep
         {domains.map((domain) => {
           const place = plan.parentOfDomain[domain];
           return (
-            <Part key={domain} view={view} part={plan.parts.firstDomain + domain} kind="bar">
+            <ComponentView key={domain} view={view} part={plan.parts.firstDomain + domain} kind="bar">
               <Kind plan={plan} domain={domain} />
               {place >= 0 && place !== box.domain && (
                 <small>depends on {plan.model.domains[place].name}</small>
@@ -121,7 +127,7 @@ function Bars({ view, box, bar }: Omit<BoxProps, "guests"> & { readonly bar: Dep
                   serves {hosts.length} of {box.allHosts.length} hosts
                 </small>
               )}
-            </Part>
+            </ComponentView>
           );
         })}
       </div>
@@ -130,7 +136,9 @@ function Bars({ view, box, bar }: Omit<BoxProps, "guests"> & { readonly bar: Dep
   );
 }
 
-/** Shows the level of a domain, such as "rack", unless its name already contains it. */
+/**
+ * Shows the level of a failure domain, such as "rack", unless the domain's name already contains that word.
+ */
 function Kind({ plan, domain }: { readonly plan: SitePlan; readonly domain: number }) {
   const { name, level } = plan.model.domains[domain];
   return name.includes(level) ? null : <small>{level}</small>;
@@ -158,7 +166,7 @@ function Legend({ plan }: { readonly plan: SitePlan }): VNode {
     [hasRequiredInstance, "cell single", "", "required instance (no redundancy)"],
     [hasServices, "letter", letters[0], "blast radius: a failure here interrupts this service"],
     [hasServices, "letter lasts", letters[0], "single point of failure: the service is still down 1 h later"],
-    [letters.length > LETTERS_MAX, "letter more", "+2", "more services affected"],
+    [letters.length > BLAST_RADIUS_BADGES_MAX, "letter more", "+2", "more services affected"],
   ];
   return (
     <p class="legend">

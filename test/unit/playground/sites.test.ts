@@ -6,8 +6,8 @@ import { Recorder } from "../../../src/analysis/interactive/recorder.ts";
 import { conditionOf } from "../../../src/model/moment.ts";
 import { needsOf, tightestConditionOf } from "../../../src/playground/margin.ts";
 import { type PlaygroundDesign, PlaygroundSimulator } from "../../../src/playground/simulator.ts";
-import type { PictureView } from "../../../src/report/topology/part.tsx";
-import { Picture } from "../../../src/report/topology/picture.tsx";
+import type { TopologyViewState } from "../../../src/report/topology/part.tsx";
+import { TopologyPicture } from "../../../src/report/topology/picture.tsx";
 import { layOutSite, primaryOf } from "../../../src/report/topology/plan.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 
@@ -52,7 +52,7 @@ const plan = layOutSite(model);
 const POSTGRES = model.services.findIndex(({ name }) => name === "postgres");
 
 /** Returns the picture's state at `time`, in seconds, if the `failed` components are down from 1 h to 5 h. */
-function viewAt(time: number, ...failed: string[]): PictureView {
+function viewAt(time: number, ...failed: string[]): TopologyViewState {
   const recorder = new Recorder(model, REPLICATION);
   recorder.setFaults(
     failed.map(
@@ -62,8 +62,8 @@ function viewAt(time: number, ...failed: string[]): PictureView {
   return { plan, moment: recorder.momentAt(time), blastRadii: new Map() };
 }
 
-function htmlOf(view: PictureView): string {
-  return render(Picture({ view }));
+function htmlOf(view: TopologyViewState): string {
+  return render(TopologyPicture({ view }));
 }
 
 function begin(more: Partial<PlaygroundDesign> = {}): ReturnType<PlaygroundSimulator["begin"]> {

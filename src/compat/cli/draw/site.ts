@@ -2,7 +2,7 @@
 
 import { conditionOf, isInService } from "../../../model/moment.ts";
 import type { Box, DependencyBar } from "../../../report/topology/boxes.ts";
-import { type Guests, guestsOf } from "../../../report/topology/host.tsx";
+import { type InstancesByHost, instancesByHostOf } from "../../../report/topology/host.tsx";
 import { abbreviateInstanceName, unqualifiedPartName } from "../../../report/topology/names.ts";
 import { CONDITION_TEXT } from "../../../report/topology/part.tsx";
 import { startsCollapsed } from "../../../report/topology/plan.ts";
@@ -12,7 +12,7 @@ import { nameList } from "../../../text/format/name-list.ts";
 import { column, flow, frame, row, type SvgBlock, space, text, withEqualWidths } from "./layout.ts";
 
 interface SvgView extends SiteSnapshot {
-  readonly guests: Guests;
+  readonly guests: InstancesByHost;
 }
 
 const PADDING = 8;
@@ -27,7 +27,7 @@ const LETTERS_MAX = 3;
 
 /** Lays out the whole site of `snapshot` in a block that is about `width` pixels wide. */
 export function siteBlock(snapshot: SiteSnapshot, width: number): SvgBlock {
-  return inside({ ...snapshot, guests: guestsOf(snapshot) }, snapshot.plan.site, width);
+  return inside({ ...snapshot, guests: instancesByHostOf(snapshot) }, snapshot.plan.site, width);
 }
 
 function inside(view: SvgView, box: Box, width: number): SvgBlock {

@@ -1,6 +1,6 @@
 /**
- * Renders the scenario editor, with fields for common settings and the full YAML, below the resulting
- * downtime estimates.
+ * Renders the scenario editor: the downtime estimates at the top, then fields for common settings and a text
+ * area for the full YAML.
  */
 import { useRef } from "preact/hooks";
 import type { EditableSetting } from "../../../analysis/interactive/editable-settings.ts";

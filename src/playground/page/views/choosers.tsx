@@ -19,7 +19,10 @@ interface ChooserOption {
   readonly isChosen: boolean;
 }
 
-/** Returns the label that distinguishes the simulation `site` from the other one shown for comparison. */
+/**
+ * Returns the label that identifies the simulation `site` in a side-by-side comparison: the name of its
+ * platform, variant or scenario.
+ */
 export function comparisonLabelOf(site: DisplayedSimulation): string {
   const { beside, opening } = session.choices.value;
   if (beside?.platform !== undefined && site === session.sites.value[1]) return beside.platform;
@@ -27,7 +30,7 @@ export function comparisonLabelOf(site: DisplayedSimulation): string {
   return site === session.sites.value[1] ? (beside?.variant ?? BASE) : opening.name;
 }
 
-export function Choosers() {
+export function SimulationSelectors() {
   const choices = session.pending.value ?? session.choices.value;
   const sites = PAGE_DATA.openings.map((opening) => ({
     label: opening.name,

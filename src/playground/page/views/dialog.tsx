@@ -14,8 +14,8 @@ interface DialogProps {
 export function Dialog({ title, onClose, children }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => dialog.current?.showModal(), []);
-  // Close the dialog before the button's handler runs, because the handler may unmount the button and so
-  // prevent the form submission.
+  // When a submit button is clicked, close the dialog before the button's own handler runs. That handler may
+  // unmount the button, which would cancel the submission and leave the dialog open.
   const closeFirst = ({ target }: Event) => {
     if ((target as Element).matches("[type=submit]")) dialog.current?.close();
   };

@@ -5,8 +5,8 @@
 import { computed } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import { downtimeText, headingOf } from "../../../report/narrative/incident-narrative.ts";
-import { CloseUp, timeScaleOf } from "../../../report/timeline/close-up.tsx";
-import { Overview, type OverviewRow } from "../../../report/timeline/overview.tsx";
+import { IncidentChart, timeScaleOf } from "../../../report/timeline/close-up.tsx";
+import { TimelineOverview, type OverviewRow } from "../../../report/timeline/overview.tsx";
 import { formatDayTime } from "../../../text/format/day-time.ts";
 import { formatExpectedCount, pluralize } from "../../../text/format/format.ts";
 import { jumpToOutage } from "../keys.ts";
@@ -23,7 +23,7 @@ const pace = computed(() => {
     : "";
 });
 
-export function Dock() {
+export function PlaybackFooter() {
   const isPlaying = clock.isPlaying.value;
   return (
     <footer>
@@ -111,7 +111,7 @@ function IncidentCloseUp() {
     const timeScale = timeScaleOf(courses);
     return (
       <div class="at-hand strip">
-        <CloseUp
+        <IncidentChart
           scale={timeScale}
           tracks={courses}
           lanes={courses.length > 1 ? { outages: 2, faults: 0 } : { outages: 3, faults: 1 }}
@@ -150,7 +150,7 @@ function FullTimeline() {
         {pluralize(segments.length, "failure")}; {downtimes.join("; ")}
       </p>
       <div class="strip">
-        <Overview rows={rows} horizon={horizon} until={until} />
+        <TimelineOverview rows={rows} horizon={horizon} until={until} />
         <Playhead
           label="Position in the full timeline"
           shareOf={(time) => time / horizon}
@@ -169,7 +169,7 @@ interface PlayheadProps {
   readonly go: (share: number) => void;
 }
 
-/** Renders a slider on top of a timeline strip. */
+/** Renders the slider over a timeline strip that shows the playback position and lets the user move it. */
 function Playhead({ label, shareOf, go }: PlayheadProps) {
   return (
     <input

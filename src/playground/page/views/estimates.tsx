@@ -92,7 +92,7 @@ export function DowntimeEstimates() {
 interface DowntimeProps {
   readonly name: string;
   readonly share: Interval;
-  /** The unavailability that corresponds to the right end of the bar. */
+  /** The unavailability at the right end of the axis on which the confidence interval is drawn. */
   readonly scaleMax: number;
   readonly objective: number;
 }

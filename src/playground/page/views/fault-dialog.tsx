@@ -5,7 +5,7 @@
 import { signal } from "@preact/signals";
 import type { UserAction } from "../../../analysis/interactive/injected-faults.ts";
 import { conditionOf } from "../../../model/moment.ts";
-import { guestsOf } from "../../../report/topology/host.tsx";
+import { instancesByHostOf } from "../../../report/topology/host.tsx";
 import { CONDITION_TEXT } from "../../../report/topology/part.tsx";
 import { primaryOf } from "../../../report/topology/plan.ts";
 import { formatDuration } from "../../../text/format/format.ts";
@@ -15,11 +15,17 @@ import type { DisplayedSimulation } from "../state/site.ts";
 import { comparisonLabelOf } from "./choosers.tsx";
 import { Dialog, useAsyncResult } from "./dialog.tsx";
 
-/** The failure duration that the user last entered. An empty string means until repaired. */
+/**
+ * The failure duration that the user last entered. An empty string means that the failure lasts until the
+ * user repairs it.
+ */
 const durationInput = signal("4h");
 const PRESET_DURATIONS = ["10m", "4h", "1d", ""];
 
-/** How long the preview of a fault's effects continues after the fault is repaired, in seconds. */
+/**
+ * How long a forecast continues after the fault is repaired, in seconds. For a fault without a set duration,
+ * this is the length of the whole forecast.
+ */
 const FORECAST_AFTER_REPAIR = DAY;
 /** The maximum length of a forecast, in seconds. */
 const FORECAST_MAX = 8 * DAY;
@@ -118,7 +124,7 @@ function relatedParts({ plan, moment: { value: moment } }: DisplayedSimulation, 
   if (part >= firstInstance)
     return [moment.hosts[part], plan.hostIn[part - firstInstance]].filter((host) => host >= 0);
   return [
-    ...guestsOf({ plan, moment })[part],
+    ...instancesByHostOf({ plan, moment })[part],
     ...plan.dedicatedDomains[part].map((domain) => firstDomain + domain),
   ];
 }

@@ -1,13 +1,13 @@
 /**
- * Renders the interactive topology diagram of a site, in which the user can select components and unfold
- * boxes, and in which moving instances are animated.
+ * Renders the interactive topology diagram of a site. The user can select components and expand collapsed
+ * boxes, and instances are animated when they move between hosts.
  */
 import { useSignal } from "@preact/signals";
 import type { RefObject } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { Moment } from "../../../model/moment.ts";
 import type { Box } from "../../../report/topology/boxes.ts";
-import { Picture } from "../../../report/topology/picture.tsx";
+import { TopologyPicture } from "../../../report/topology/picture.tsx";
 import { partAndItsDependencies } from "../../margin.ts";
 import { moveFocus } from "../keys.ts";
 import { clock } from "../state/session.ts";
@@ -39,9 +39,9 @@ export function LiveTopology({
     );
   };
   const choose = ({ target }: MouseEvent) => {
-    // A tap on one of many identical instances selects their host, because that is usually what the user
-    // means and the host's dialog lists the instances.
-    // A pod inside a VM is selected itself, because the VM's dialog does not list it.
+    // Clicking one of many identical instances selects its host, because that is usually what the user means
+    // and the host's dialog lists the instances. In the row layout, clicking a pod inside a VM selects the
+    // pod, because the VM's dialog does not list it.
     const selector = "button, .rows :is(.voter, .single, .replica, .nest, .nest > .pod)";
     const part = (target as Element).closest<HTMLElement>(selector)?.dataset.part;
     if (part === undefined) return;
@@ -59,7 +59,7 @@ export function LiveTopology({
         onClick={choose}
         onKeyDown={moveFocus}
       >
-        <Picture
+        <TopologyPicture
           view={{ plan, moment, blastRadii: site.blastRadii.value, live: { unfolded, toggle, needed } }}
         />
       </section>

@@ -5,24 +5,24 @@
 import { useComputed, useSignal } from "@preact/signals";
 import { servicesDownText } from "../../../report/narrative/status.ts";
 import { formatDuration } from "../../../text/format/format.ts";
-import { Services, Title, Warning } from "../../services.tsx";
+import { ServiceTiles, ScenarioTitle, EngineVersionWarning } from "../../services.tsx";
 import { clock, session } from "../state/session.ts";
 import type { DisplayedSimulation } from "../state/site.ts";
 import { ScenarioEditor } from "./changes.tsx";
-import { Choosers, comparisonLabelOf } from "./choosers.tsx";
-import { Dock } from "./dock.tsx";
+import { SimulationSelectors, comparisonLabelOf } from "./choosers.tsx";
+import { PlaybackFooter } from "./dock.tsx";
 import { AvailabilityEstimate } from "./estimates.tsx";
 import { EventLog } from "./event-log.tsx";
 import { LiveTopology } from "./live-topology.tsx";
 
-export function Page() {
+export function PlaygroundPage() {
   const sites = session.sites.value;
   const isChanging = useSignal(false);
   return (
     <>
       <header>
-        <Title plan={sites[0].plan} />
-        <Choosers />
+        <ScenarioTitle plan={sites[0].plan} />
+        <SimulationSelectors />
         <button
           type="button"
           aria-expanded={isChanging.value}
@@ -33,7 +33,7 @@ export function Page() {
           Edit scenario
         </button>
         <Problem />
-        <Warning text={session.choices.value.opening.warning} />
+        <EngineVersionWarning text={session.choices.value.opening.warning} />
       </header>
       <main class={sites.length > 1 ? "two" : undefined} aria-busy={session.pending.value !== undefined}>
         {isChanging.value && <ScenarioEditor />}
@@ -41,7 +41,7 @@ export function Page() {
           <Pane key={site} site={site} />
         ))}
       </main>
-      <Dock />
+      <PlaybackFooter />
     </>
   );
 }
@@ -89,7 +89,7 @@ function Pane({ site }: { readonly site: DisplayedSimulation }) {
           )}
         </h2>
       )}
-      <Services plan={plan} moment={moment} live={live} />
+      <ServiceTiles plan={plan} moment={moment} live={live} />
       <p class="unseen" role="status">
         {comparisonLabelOf(site)}: {down === "" ? "all services are up" : `services down: ${down}`}
       </p>

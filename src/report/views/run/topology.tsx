@@ -1,10 +1,13 @@
-/** The picture of the site's topology. */
+/**
+ * Builds the Topology section of a run's report: a diagram of the site and the blast radius of each
+ * component.
+ */
 import { renderToString } from "preact-render-to-string";
 import { engineMismatchNotice } from "../../../storage/provenance.ts";
 import { figure, list, quiet, type Section, section, text } from "../../document/document.ts";
 import type { RunPage } from "../../read/run-data.ts";
 import { blastRadiusSentences } from "../../topology/blast-radius.ts";
-import { Picture } from "../../topology/picture.tsx";
+import { TopologyPicture } from "../../topology/picture.tsx";
 import { placementNote, untestedNote } from "../../topology/snapshot.ts";
 
 const REFUSED =
@@ -16,7 +19,7 @@ export function topologySection({ snapshot, result }: RunPage, prefix: string): 
   const { plan, blastRadii, drawnFor } = snapshot;
   const drawing = (
     <>
-      <Picture view={snapshot} />
+      <TopologyPicture view={snapshot} />
       <p class="legend">
         {plan.model.services.map(({ name }, i) => (
           <span key={name}>

@@ -1,5 +1,6 @@
 /**
- * The timeline around a run's worst outage: when services were down, and the events of the longest outage.
+ * Builds the "Worst case" section of a run's report, which shows when services were down in the worst
+ * timeline and the events of the longest outage.
  */
 import type { VNode } from "preact";
 import { renderToString } from "preact-render-to-string";
@@ -26,12 +27,15 @@ import {
 } from "../../document/document.ts";
 import { type DownSpan, IncidentNarrative } from "../../narrative/incident-narrative.ts";
 import type { NarrativeLine, RunPage } from "../../read/run-data.ts";
-import { CloseUp, timeScaleOf } from "../../timeline/close-up.tsx";
-import { Overview } from "../../timeline/overview.tsx";
+import { IncidentChart, timeScaleOf } from "../../timeline/close-up.tsx";
+import { TimelineOverview } from "../../timeline/overview.tsx";
 
 const OUTAGES_MAX = 40;
 const EVENTS_MAX = 60;
-/** The most services and failed components that get a separate lane in a timeline chart. */
+/**
+ * The maximum number of lanes (rows of bars) in a timeline chart, for service outages and for component
+ * failures.
+ */
 const LANES = { outages: 8, faults: 6 };
 
 const NOT_REPRODUCED =
@@ -83,7 +87,7 @@ function overview({ outages, service, end }: WorstTimeline): Figure {
     .sort(([a], [b]) => Number(b === service) - Number(a === service))
     .slice(0, LANES.outages)
     .map(([name, found]) => ({ name, kind: "down" as const, spans: found.map(spanOf) }));
-  return drawing("All outages of the replication", <Overview rows={rows} horizon={end} until={end} />);
+  return drawing("All outages of the replication", <TimelineOverview rows={rows} horizon={end} until={end} />);
 }
 
 function closeUp({ events, outages: allOutages, longest }: WorstTimeline): Blocks {
@@ -92,7 +96,7 @@ function closeUp({ events, outages: allOutages, longest }: WorstTimeline): Block
   const tracks = [{ events, outages, faults: new IncidentNarrative(events).faults }];
   const title = `The longest outage: ${formatDuration(longest.duration)}, starting on ${formatDayMinute(from)}`;
   return [
-    drawing(title, <CloseUp scale={timeScaleOf(tracks)} tracks={tracks} lanes={LANES} />),
+    drawing(title, <IncidentChart scale={timeScaleOf(tracks)} tracks={tracks} lanes={LANES} />),
     text(
       quiet(
         "The time axis is stretched where events are dense. The shaded area counts unavailable instances.",
