@@ -14,7 +14,7 @@ import { type ColumnBatch, joinedBatches } from "../src/tables/table.ts";
 
 /** The number of time slices in a replay. Events are handed to the caller after each slice. */
 const SLICES = 1000;
-/** The most timeline rows that a recording keeps, which take about 40 MB. */
+/** The maximum number of timeline rows that a recording keeps, which take about 40 MB. */
 const RECORDED_ROWS_MAX = 1_000_000;
 
 export interface SamplePath {

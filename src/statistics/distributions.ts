@@ -57,7 +57,8 @@ export function chiSquareQuantile(probability: number, degreesOfFreedom: number)
 }
 
 /**
- * The most trials for which the binomial distribution is computed exactly. More trials would lose precision.
+ * The maximum number of trials for which the binomial distribution is computed exactly. More trials would
+ * lose precision.
  */
 const binomialExactMax = 1_000_000;
 

@@ -13,7 +13,7 @@ import type { SiteDesign } from "./design.ts";
 import { withDowntimeMonitors } from "./monitors.ts";
 import type { Screening } from "./screening.ts";
 
-/** The most workloads whose downtime is measured. */
+/** The maximum number of workloads whose downtime is measured. */
 const MEASURED_MAX = 200;
 
 /**

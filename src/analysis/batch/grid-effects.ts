@@ -17,7 +17,7 @@ import { REPLICATION_GROUPS } from "../sweep/point-record.ts";
 import { sweepRandom } from "../sweep/random.ts";
 import { SENSITIVITY_REPLICATIONS_MIN, type Sensitivity, sensitivityRow } from "../sweep/sensitivity.ts";
 
-/** The most services whose sensitivity is measured. */
+/** The maximum number of services whose sensitivity is measured. */
 const SERVICES_MAX = 4;
 
 export interface GridEffects {

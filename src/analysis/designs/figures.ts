@@ -24,7 +24,7 @@ export type StoredEstimate = z.infer<typeof ESTIMATE_SCHEMA>;
 
 export const DOMINANT_CAUSE_SCHEMA = z.object({ service: z.string(), cause: z.string(), share: z.number() });
 
-/** The most causes that are listed for a service that misses its SLO. */
+/** The maximum number of causes that are listed for a service that misses its SLO. */
 const DOMINANT_CAUSES = 3;
 
 /** Converts an interval to its JSON form, in which a bound that is not finite is null. */

@@ -36,7 +36,7 @@ const EXTRA_STEPS = {
   forLargeVm: 128,
 };
 
-/** The most steps that are added so that a quorum of hosts survives the loss of any location. */
+/** The maximum number of steps that are added so that a quorum of hosts survives the loss of any location. */
 const BALANCING_STEPS = 4;
 
 export interface DesignWithLimitingChecks {

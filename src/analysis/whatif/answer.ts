@@ -92,7 +92,7 @@ export interface WhatIfWorkload {
   readonly namespace: string;
   readonly name: string;
   readonly ready_before: number;
-  /** The fewest ready pods at any moment, in the worst seed. */
+  /** The minimum number of ready pods at any moment, in the worst seed. */
   readonly ready_min: number;
   readonly ready_end: number;
 }

@@ -153,9 +153,9 @@ export const MIN_POLL_SECONDS = 60;
  */
 export const MAX_OVERSAMPLING = 1e6;
 /**
- * The fewest branches per replication that are worth spending on exploring a rare pair of system state and
- * failure class. With fewer, the pilot cannot measure the states that follow, and the run would start bursts
- * of branches in them.
+ * The minimum number of branches per replication that are worth spending on exploring a rare pair of system
+ * state and failure class. With fewer, the pilot cannot measure the states that follow, and the run would
+ * start bursts of branches in them.
  */
 export const EXPLORATION_BRANCHES_MIN = 0.5;
 
@@ -256,7 +256,7 @@ export const VARIANCE_ROUND = { replications: 48, fraction: 1 / 32, maxCost: 6 }
  * because it has seen none, and its sample variance would be unreliable.
  */
 export const UNLUCKY_PLACEMENTS_PER_RUN = 10;
-/** The fewest replications from which the variance between replications is estimated. */
+/** The minimum number of replications from which the variance between replications is estimated. */
 export const VARIANCE_REPLICATIONS_MIN = 12;
 /**
  * How many scale factors (1, 1/2 and so on down to 1/32) are tried when deciding whether importance sampling

@@ -16,7 +16,9 @@ import { leadingServices } from "../views/services.ts";
 import type { RunData, ShownService } from "./run-data.ts";
 import { downsampleSurvivalCurve } from "./thin.ts";
 
-/** The most services that the report shows in detail. The others appear only under "All metrics". */
+/**
+ * The maximum number of services that the report shows in detail. The others appear only under "All metrics".
+ */
 const SHOWN_MAX = 10;
 
 /** Reads the run in `folder`. Rejects with a ResultsError if a file is missing or damaged. */

@@ -30,7 +30,7 @@ export interface Box {
   readonly allHosts: number[];
 }
 
-/** The most hosts per bundle: a collapsible box that groups hosts only for display. */
+/** The maximum number of hosts per bundle: a collapsible box that groups hosts only for display. */
 const BUNDLE = 64;
 
 function boxFor(domain: number, hosts: readonly number[] = []): Box {

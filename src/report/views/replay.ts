@@ -26,7 +26,10 @@ import { renderBlocks, renderTerminal } from "../document/terminal.ts";
 import { type EventLine, linePerEvent, mergedEventLines } from "../narrative/event-text.ts";
 import type { Appearance } from "../terminal/appearance.ts";
 
-/** The most rows in the table of outages, and the most names in a line of an incident's summary. */
+/**
+ * The maximum number of rows in the table of outages, and the maximum number of names in a line of an
+ * incident's summary.
+ */
 const ROWS_MAX = 20;
 const NAMES_MAX = 4;
 

@@ -112,7 +112,7 @@ export function briefDowntimeCell(
     : briefYearlyDowntime(downtime, hasSloBelowDowntimeFloor(service));
 }
 
-/** The least degraded time per year that a summary shows, in seconds. "All metrics" lists any amount. */
+/** The minimum degraded time per year that a summary shows, in seconds. "All metrics" lists any amount. */
 export const DEGRADED_SHOWN_MIN = 1;
 
 /** Formats a service's degraded time per year, or returns undefined if it is below `DEGRADED_SHOWN_MIN`. */
@@ -173,7 +173,7 @@ export interface AvailabilityRow extends Pick<ServiceEstimates, "objective"> {
   readonly availability: Estimate;
 }
 
-/** The most rows in an availability chart. With more, a table is easier to read. */
+/** The maximum number of rows in an availability chart. With more, a table is easier to read. */
 const CHART_ROWS_MAX = 30;
 
 export function availabilityFigure(

@@ -130,7 +130,7 @@ export function singlePointsSection(result: Result, prefix: string): Section | u
   );
 }
 
-/** The most scenarios that are shown side by side. More are summarized as a batch. */
+/** The maximum number of scenarios that are shown side by side. More are summarized as a batch. */
 export const SIDE_BY_SIDE_MAX = 6;
 
 /** A report collapses its warnings section if it has more warnings than this. */

@@ -22,7 +22,7 @@ export interface WhatIfViewOptions {
  * A finding also states the worst seed's downtime if it exceeds the median downtime by more than this factor.
  */
 const NOTABLE_SPREAD = 1.2;
-/** The most characters of an indented line that fit 80 columns. */
+/** The maximum number of characters of an indented line that fit 80 columns. */
 const FLAGS_WIDTH = 78;
 
 export function findingLine({

@@ -25,7 +25,7 @@ export interface PoolOptions {
   readonly workers: number;
   /** An abort signal that closes the pool as soon as it fires. */
   readonly signal?: AbortSignal;
-  /** The most tasks that a thread holds at a time. */
+  /** The maximum number of tasks that a thread holds at a time. */
   readonly tasksPerThread?: number;
   /** The size limit of the young generation of each thread's heap, in MB. Node's default is 48. */
   readonly youngGenerationMb?: number;

@@ -33,7 +33,7 @@ const TAIL_STEP = 1 / 32;
 const CENSORING_QUANTILES = 8;
 /** The grid does not extend beyond the time at which the fitted survival probability falls to this value. */
 const SURVIVAL_MIN = 1e-6;
-/** The least relative growth of the cumulative hazard in an interval. Narrower intervals are merged. */
+/** The minimum relative growth of the cumulative hazard in an interval. Narrower intervals are merged. */
 const GROWTH_MIN = 1e-3;
 /**
  * The step size for numerical derivatives (central differences), relative to the scale on which the

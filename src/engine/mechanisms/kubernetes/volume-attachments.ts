@@ -1,8 +1,8 @@
 /**
  * The attach-detach controller (pkg/controller/volume/attachdetach), for volumes that one node at a time can
  * attach. A volume stays attached while any pod of its replica is bound to the node, even a terminating pod
- * on a dead node. Once that pod is gone, the volume is detached if the kubelet confirms the unmount or the
- * node is out of service, and otherwise by force after six minutes.
+ * on a dead node. Once that pod is gone, the volume is detached if the kubelet confirms the unmount, the
+ * node is out of service or Longhorn releases the volume, and otherwise by force after six minutes.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { KubernetesSettings } from "../../../model/kubernetes.ts";

@@ -7,8 +7,9 @@ import { copiesOnHostsPredicate, withNeverFailingStorage } from "../storage.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
 /**
- * Records the assumption about where data replicas are. Call it after `checkLonghorn`, which makes it
- * unnecessary if all replicas are exported.
+ * Records the simulated locations of data replicas as an assumption, if a pod uses Ceph or the exports omit
+ * Longhorn's replicas. Otherwise moves the groups on replicated storage to storage that never fails, because
+ * `checkLonghorn` covers them. Call this after `checkLonghorn`, which detects missing replicas.
  */
 export function addDataReplicaAssumption({ draft, index, pods, missingInputs }: LiveCluster): void {
   const isOnNodes = copiesOnHostsPredicate(draft.model, index);

@@ -21,7 +21,7 @@ export interface UnseenFailure {
    * True if the run did have outages from this cause, but only much shorter ones, such as leader elections.
    */
   readonly hasShorterOutages: boolean;
-  /** The expected number of such outages per replication. */
+  /** The expected number of unseen outages from this cause per replication. */
   readonly outages: number;
   /** An upper bound on the share of time for which these outages keep the service down. */
   readonly share: number;

@@ -7,7 +7,7 @@ import { countUpTo, SLOWDOWN_LEAD_SECONDS, TimeScale } from "../../../report/tim
 import { DAY } from "../../../text/units.ts";
 
 /**
- * The most wall-clock time by which one animation frame advances playback, in seconds. The cap is needed
+ * The maximum wall-clock time by which one animation frame advances playback, in seconds. The cap is needed
  * because a hidden tab gets frames only rarely.
  */
 const FRAME_MAX = 0.1;

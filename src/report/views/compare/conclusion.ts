@@ -205,7 +205,7 @@ function boundText(undecided: readonly Difference[]): string {
   return `: ${bound}, ${confidenceText(first)}`;
 }
 
-/** The most replications that the conclusion ever recommends for detecting a difference. */
+/** The maximum number of replications that the conclusion ever recommends for detecting a difference. */
 const NEEDED_MAX = 1e7;
 
 function outlook(undecided: readonly Difference[]): string {

@@ -9,7 +9,7 @@ import { recommendationsOf } from "./recommendation.ts";
 import { serviceNames } from "./summary.ts";
 import type { ComparedRuns } from "./variant-pairs.ts";
 
-/** The most names that are listed. A longer list is replaced by its count. */
+/** The maximum number of names that are listed. A longer list is replaced by its count. */
 const NAMES_MAX = 3;
 
 /** Says which rebalancing setting is recommended, or which variant has the lowest downtime. */

@@ -40,7 +40,7 @@ export interface FinishedRuns {
   readonly grid?: GridEffects;
 }
 
-/** The most services whose main effects a summary shows. */
+/** The maximum number of services whose main effects a summary shows. */
 const GRID_SERVICES = 2;
 
 /** Builds the output for several runs. `hints` are closing lines that Markdown output omits. */

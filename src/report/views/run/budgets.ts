@@ -25,7 +25,7 @@ export interface BudgetRow {
   readonly threshold: SloWithVerdict;
 }
 
-/** The most root causes per SLO on the first screen. The others are listed by `--full`. */
+/** The maximum number of root causes per SLO on the first screen. The others are listed by `--full`. */
 const CAUSES_ON_SCREEN = 3;
 
 /**

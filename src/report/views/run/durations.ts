@@ -19,7 +19,7 @@ import {
 import type { RunData } from "../../read/run-data.ts";
 import { metricColumns } from "../metrics.ts";
 
-/** The most curves in the chart, because more cannot be distinguished. */
+/** The maximum number of curves in the chart, because more cannot be distinguished. */
 export const CURVES_MAX = 6;
 /** The durations at which the table lists the values of the survival curves, in seconds. */
 export const SURVIVAL_TABLE_DURATIONS = [1, 10, 60, 600, 3600, 6 * 3600, 86_400, 7 * 86_400];

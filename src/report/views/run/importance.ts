@@ -23,7 +23,7 @@ import {
 import { hasSloBelowDowntimeFloor, yearlyDowntimeCell } from "../floor.ts";
 import { leadingServices } from "../services.ts";
 
-/** The most rows per service in each table. */
+/** The maximum number of rows per service in each table. */
 const ROWS_MAX = 8;
 
 export function importanceSection(result: Result, most: number, prefix = ""): Section | undefined {

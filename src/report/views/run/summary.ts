@@ -57,7 +57,7 @@ import { rootCausesTable } from "./root-causes.ts";
 import { intervalCoverageNote, measurementAdviceLines } from "./uncertainty.ts";
 import { approximateYearsLine } from "./years.ts";
 
-/** The most rows of each kind that a summary shows. */
+/** The maximum number of rows of each kind that a summary shows. */
 export interface RunSummaryLimits {
   readonly services: number;
   readonly risks: number;

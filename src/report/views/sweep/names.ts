@@ -22,7 +22,7 @@ export function designScope(data: SweepData, some: readonly DesignResult[]): str
   return describeDesignSubset(parameterNames(data), data.designs, some).text;
 }
 
-/** The most design numbers, or ranges of them, that a sentence lists. */
+/** The maximum number of design numbers, or ranges of them, that a sentence lists. */
 const NUMBERS_MAX = 8;
 
 /**

@@ -22,7 +22,7 @@ import { rankingOf, sensitivityFigure, sensitivitySections } from "./sensitivity
 
 const REPORT: SweepViewLimits = { services: 10, rows: 200 };
 
-/** The most services that get a chart. */
+/** The maximum number of services that get a chart. */
 const CHARTS_MAX = 3;
 
 /**

@@ -12,8 +12,8 @@ import { canStoreTelemetry, isTelemetry } from "./purposes.ts";
 import { CALLEES_PER_CALLER_MAX, type GraphWorkload, type ServiceGraph } from "./service-graph.ts";
 
 /**
- * The most calls that are assumed in one cluster. More could make the imported scenario exceed the size
- * limits of a scenario file.
+ * The maximum number of calls that are assumed in one cluster. More could make the imported scenario exceed
+ * the size limits of a scenario file.
  */
 const ASSUMED_MAX = 5000;
 
